@@ -30,11 +30,11 @@ public class VotingPowerBenchmarks
 
     /// <summary>The same as fractions, by dynamic programming over weights and sizes.</summary>
     [Benchmark, BenchmarkCategory("IMF 190, fractions")]
-    public Fraction FundExactly() => VotingPower.Of(_fund, new() { Exact = true })["shapley_shubik"]!.Fractions!.Value[0];
+    public object FundExactly() => VotingPower.Of(_fund, new() { Exact = true })["shapley_shubik"]!.Fractions!.Value[0];
 
     /// <summary>28 members, populations to the head, two rules or a third: both indices as fractions.</summary>
     [Benchmark, BenchmarkCategory("EU-28 double majority")]
-    public Fraction CouncilByStates() => VotingPower.Of(_council)["shapley_shubik"]!.Fractions!.Value[0];
+    public object CouncilByStates() => VotingPower.Of(_council)["shapley_shubik"]!.Fractions!.Value[0];
 
     /// <summary>All 2^28 coalitions by Gray code.</summary>
     [Benchmark(Baseline = true), BenchmarkCategory("EU-28 double majority")]
@@ -42,7 +42,7 @@ public class VotingPowerBenchmarks
 
     /// <summary>537 players of four kinds in two chambers.</summary>
     [Benchmark, BenchmarkCategory("US federal, 537")]
-    public Fraction Federal() => VotingPower.Of(_federal)["shapley_shubik"]!.Fractions!.Value[0];
+    public object Federal() => VotingPower.Of(_federal)["shapley_shubik"]!.Fractions!.Value[0];
 
     /// <summary>Every vector of counts, binomials multiplied.</summary>
     [Benchmark(Baseline = true), BenchmarkCategory("US federal, 537")]

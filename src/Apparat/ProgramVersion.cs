@@ -1,7 +1,7 @@
 namespace Apparat;
 
 /// <summary>Versions of the program, of its model, and of its results: the last moves only with an entry under "Corrected results" in the changelog.</summary>
-public static class ProgramVersion
+internal static class ProgramVersion
 {
     /// <summary>Version of the program.</summary>
     public static string Program => typeof(ProgramVersion).Assembly.GetName().Version!.ToString(3);

@@ -188,7 +188,7 @@ internal sealed class ExplainCommand(Terminal terminal)
     private string Draw(ParseResult parse, ExplainResult result)
     {
         var (name, scenario) = (parse.GetValue(_scenario)!, result.Results.Trials.Scenario);
-        var page = result.Page(isOnSite: false);
+        var page = result.Page();
         var picture = SavedPicture.Of(name, scenario, SavedPicture.ReadStory(terminal, scenario, name));
         var isInFull = parse.GetValue(_full) || parse.GetValue(_everything);
         return (page with { IsInFull = isInFull, MovingPicture = picture?.Of(result.Results, result.Answer.Votes) }).Document;

@@ -1,7 +1,7 @@
 namespace Apparat;
 
 /// <summary>Finds the smallest amendments of a charter that cure a finding.</summary>
-public static class Amend
+internal static class Amend
 {
     /// <summary>The most remedies told of one finding.</summary>
     public const int MostRemedies = RemedySearch.MostRemedies;
@@ -36,8 +36,6 @@ public static class Amend
         CancellationToken cancel = default
     )
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(goal);
         ArgumentOutOfRangeException.ThrowIfLessThan(most, 1);
         return RemedySearch.Report(scenario, finding, goal, most, mostFindings, progress, cancel);
     }

@@ -23,7 +23,7 @@ public sealed class ByLawDocument
     }
 
     /// <summary>The scenario that follows from the rules. It is drafted on first use.</summary>
-    public ScenarioDraft Draft => DraftOnce(CancellationToken.None);
+    internal ScenarioDraft Draft => DraftOnce(CancellationToken.None);
 
     /// <summary>The rules on one page.</summary>
     public RulesSheet Rules => PageWording.SheetOf(Reading.Page);
@@ -80,14 +80,13 @@ public sealed class ByLawDocument
 
     /// <summary>Opens rules without files, from what <see cref="Import.Read"/> gave and the text of <see cref="Answers"/>.</summary>
     /// <exception cref="AnswersException">That text has a mistake.</exception>
-    public static ByLawDocument Of(
+    internal static ByLawDocument Of(
         ImportedDocument document,
         ImportChoices choices,
         string answers = "",
         CancellationToken cancel = default
     )
     {
-        ArgumentNullException.ThrowIfNull(choices);
         var saved = ReadAnswers(answers);
         return new(DocumentRules.Read(document, choices with { Answers = saved }, cancel), AnswersFileStore.NoFile, saved);
     }

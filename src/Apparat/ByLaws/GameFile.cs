@@ -1,7 +1,7 @@
 namespace Apparat;
 
 /// <summary>Finds and reads games: files, shipped ones, the textbook notation, and the bodies of scenarios.</summary>
-public static class GameFile
+internal static class GameFile
 {
     private const string Shelf = "games";
     private static readonly string[] Endings = ["", ".yaml", ".csv"];

@@ -1,7 +1,7 @@
 namespace Apparat;
 
 /// <summary>Drafts a scenario from by-laws, in memory: read a document once, then draft as often as the choices change.</summary>
-public static class Import
+internal static class Import
 {
     /// <summary>Reads a document, finds its bodies and reads each sentence. This is the slow step.</summary>
     /// <exception cref="DocumentException">It cannot be read, or holds no by-laws in English.</exception>
@@ -23,12 +23,8 @@ public static class Import
 
     /// <summary>A usable scenario. A reading that it cannot take leaves its sentence open, with the reason.</summary>
     /// <exception cref="ScenarioException">A choice cannot be used, such as a law that does not exist.</exception>
-    public static ScenarioDraft Draft(ImportedDocument document, ImportChoices choices, CancellationToken cancel = default)
-    {
-        ArgumentNullException.ThrowIfNull(document);
-        ArgumentNullException.ThrowIfNull(choices);
-        return Drafter.Draft(DocumentRules.Read(document, choices, cancel), cancel);
-    }
+    public static ScenarioDraft Draft(ImportedDocument document, ImportChoices choices, CancellationToken cancel = default) =>
+        Drafter.Draft(DocumentRules.Read(document, choices, cancel), cancel);
 
     /// <summary>The sentences that differ between two versions of a document.</summary>
     public static ImmutableArray<SentenceChange> Changes(IEnumerable<SentenceVersion> before, IEnumerable<ImportedSentence> after) =>

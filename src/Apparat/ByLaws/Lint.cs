@@ -28,11 +28,7 @@ public static class Lint
     }
 
     /// <summary>The charter of a scenario as rules and searches see it.</summary>
-    public static LintContext Context(Scenario scenario)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        return new LintContextFactory(scenario).Of(scenario, CancellationToken.None);
-    }
+    internal static LintContext Context(Scenario scenario) => new LintContextFactory(scenario).Of(scenario, CancellationToken.None);
 
     /// <summary>All that is found in a scenario or a document, as every door reports it. A document also gets its review, without motions.</summary>
     /// <exception cref="FileNotFoundException">There is no such scenario.</exception>
@@ -50,7 +46,7 @@ public static class Lint
     /// <summary>The path by which the places of a scenario are named: from the current folder with forward slashes, the same on every machine.</summary>
     /// <param name="name">A scenario as <see cref="ScenarioFile.Find"/> takes it.</param>
     /// <exception cref="FileNotFoundException">There is no such scenario.</exception>
-    public static string PathOf(string name) =>
+    internal static string PathOf(string name) =>
         ScenarioFile.FromHere(name == ScenarioFile.StandardInput ? "standard-input" : ScenarioFile.Find(name));
 
     private static LintedCharter OfDocument(ScenarioDraft draft, LintRequest request, CancellationToken cancel)
@@ -79,7 +75,6 @@ public static class Lint
         CancellationToken cancel = default
     )
     {
-        ArgumentNullException.ThrowIfNull(read);
         if (!read.IsUsable)
             throw new ScenarioException(read);
         var scenario = read.Scenario!;

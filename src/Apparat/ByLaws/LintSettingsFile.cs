@@ -1,7 +1,7 @@
 namespace Apparat;
 
 /// <summary>An <c>apparat.yaml</c>: it holds for the scenarios of its folder and of those below that have none of their own.</summary>
-public sealed class LintSettingsFile
+internal sealed class LintSettingsFile
 {
     /// <summary>What such a file is called.</summary>
     public const string FileName = "apparat.yaml";
@@ -57,7 +57,6 @@ public sealed class LintSettingsFile
     /// <summary>A charter without the findings of rules that are off, and with those accepted that the settings accept on a day.</summary>
     public LintedCharter Apply(LintedCharter charter, DateOnly today)
     {
-        ArgumentNullException.ThrowIfNull(charter);
         var accepted =
             from finding in charter.Result.Findings
             let entry = _settings.Accepted.FirstOrDefault(a => !IsOver(a, today) && Accepts(a, charter, finding))
@@ -77,7 +76,6 @@ public sealed class LintSettingsFile
     /// <param name="areAll">Whether these are all the charters that the settings cover. Only then can an unused entry be reported.</param>
     public ReadResult Remarks(IReadOnlyCollection<LintedCharter> charters, DateOnly today, bool areAll)
     {
-        ArgumentNullException.ThrowIfNull(charters);
         return _read with { Diagnostics = [.. _read.Diagnostics, .. _settings.Accepted.Select(Remark).OfType<Diagnostic>()] };
 
         Diagnostic? Remark(AcceptedFindings entry) =>

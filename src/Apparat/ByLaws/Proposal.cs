@@ -1,7 +1,7 @@
 namespace Apparat;
 
 /// <summary>How a change to the rules was written down.</summary>
-public enum ProposalForm
+internal enum ProposalForm
 {
     /// <summary>The rules, or some of their sections, as they would read.</summary>
     WholeText,
@@ -16,14 +16,14 @@ public enum ProposalForm
 /// <summary>A part of a proposal that Apparat could not work into the current rules.</summary>
 /// <param name="Text">Its own words.</param>
 /// <param name="Problem">Why it cannot be placed, and what to write instead.</param>
-public sealed record UnplacedInstruction(string Text, string Problem);
+internal sealed record UnplacedInstruction(string Text, string Problem);
 
 /// <summary>The rules before and after a proposed change, each as a whole document.</summary>
 /// <param name="Current">The rules as they are.</param>
 /// <param name="Proposed">The rules as they would be, without what is <paramref name="Unplaced"/>.</param>
 /// <param name="Form">How the change was written down.</param>
 /// <param name="Unplaced">What could not be placed exactly. While there is any, the proposal may change more than is shown.</param>
-public sealed record Proposal(
+internal sealed record Proposal(
     ImportedDocument Current,
     ImportedDocument Proposed,
     ProposalForm Form,
@@ -63,8 +63,6 @@ public sealed record Proposal(
         CancellationToken cancel
     )
     {
-        ArgumentNullException.ThrowIfNull(current);
-        ArgumentNullException.ThrowIfNull(proposed);
         ArgumentOutOfRangeException.ThrowIfZero(proposed.Count);
         var versions = new ProposalReader(programs, progress, cancel).Read(current, proposed);
         var (before, after) = (ImportedDocument.Of(versions.Current), ImportedDocument.Of(versions.Proposed));

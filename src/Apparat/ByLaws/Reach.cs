@@ -1,7 +1,7 @@
 namespace Apparat;
 
 /// <summary>Asks whether persons can come to hold an office, or seats of a body, under the rules.</summary>
-public static class Reach
+internal static class Reach
 {
     /// <summary>The answer, with its witness or proof, choke points and smallest cuts.</summary>
     /// <param name="scenario">The charter and who holds what on the first day.</param>
@@ -9,11 +9,8 @@ public static class Reach
     /// <param name="withCuts">False for the answer alone.</param>
     /// <param name="cancel">Stops the search.</param>
     /// <exception cref="ArgumentException">The organ cannot be asked about, or not like that.</exception>
-    public static ReachAnswer Ask(Scenario scenario, ReachQuestion question, bool withCuts = true, CancellationToken cancel = default)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        return Reachability.Of(Lint.Context(scenario), scenario.Cast, question, withCuts, cancel);
-    }
+    public static ReachAnswer Ask(Scenario scenario, ReachQuestion question, bool withCuts = true, CancellationToken cancel = default) =>
+        Reachability.Of(Lint.Context(scenario), scenario.Cast, question, withCuts, cancel);
 
     /// <summary>The route of the person who needs the fewest steps, and the number of steps for everyone.</summary>
     /// <param name="scenario">The charter and who holds what on the first day.</param>
@@ -22,8 +19,6 @@ public static class Reach
     /// <exception cref="ArgumentException">The organ cannot be asked about, or everybody sits there already.</exception>
     public static ReachAnswer Anyone(Scenario scenario, ReachQuestion question, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(question);
         var context = Lint.Context(scenario);
         var others = Reachability
             .Everyone(scenario.Cast)
@@ -37,7 +32,6 @@ public static class Reach
     /// <exception cref="ArgumentException">Nobody is called so.</exception>
     public static PersonId Person(Scenario scenario, string name)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         if (TryPerson(scenario, name) is { } person)
             return person;
         var people = scenario.Cast.People.Select(p => p.Name).ToList();
@@ -48,19 +42,15 @@ public static class Reach
     }
 
     /// <summary>A person by name; null if nobody is called so.</summary>
-    public static PersonId? TryPerson(Scenario scenario, string name)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        return scenario.Cast.People.FirstOrDefault(p => Same(p.Name, name)) is { } person ? person.Id
-            : Same(scenario.Cast.CadreName, name) || Same("a newcomer", name) ? PersonId.None
-            : null;
-    }
+    public static PersonId? TryPerson(Scenario scenario, string name) =>
+        scenario.Cast.People.FirstOrDefault(p => Same(p.Name, name)) is { } person ? person.Id
+        : Same(scenario.Cast.CadreName, name) || Same("a newcomer", name) ? PersonId.None
+        : null;
 
     /// <summary>An organ by name, or by what one of its members is called.</summary>
     /// <exception cref="ArgumentException">No organ is called so.</exception>
     public static OrganId Organ(Scenario scenario, string name)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         var organs = scenario.Charter.Organs;
         return (organs.FirstOrDefault(o => Same(o.Name, name)) ?? organs.FirstOrDefault(o => o.Member is { } m && Same(m, name)))?.Id
             ?? throw new ArgumentException(
@@ -73,7 +63,6 @@ public static class Reach
     /// <exception cref="ArgumentException">There is no such clause.</exception>
     public static ImmutableArray<string> Clause(Scenario scenario, string name)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         var rules = scenario.Charter.Provisions.Where(p => p.Provision is Rule).ToList();
         ImmutableArray<string> found = [.. rules.Where(p => p.Name == name || p.Clause.Id.Text == name).Select(p => p.Name)];
         if (!found.IsEmpty)

@@ -1,7 +1,7 @@
 namespace Apparat;
 
 /// <summary>Tells the findings of the linter to the people who live under the rules, and drafts motions against them.</summary>
-public static class Review
+internal static class Review
 {
     /// <summary>The review, without motions. It costs one run of the linter.</summary>
     /// <param name="scenario">The scenario.</param>
@@ -16,18 +16,15 @@ public static class Review
         ReviewSource? source,
         WeakPoint point,
         CancellationToken cancel = default
-    )
-    {
-        ArgumentNullException.ThrowIfNull(point);
-        return [.. new MotionDrafter(new ReviewContext(scenario, source, cancel)).Against(point)];
-    }
+    ) => [.. new MotionDrafter(new ReviewContext(scenario, source, cancel)).Against(point)];
 
     /// <summary>A review with the best motion for each of its first <see cref="Amend.MostFindings"/> weak points.</summary>
-    public static ByLawReview WithMotions(Scenario scenario, ReviewSource? source, ByLawReview review, CancellationToken cancel = default)
-    {
-        ArgumentNullException.ThrowIfNull(review);
-        return new MotionDrafter(new ReviewContext(scenario, source, cancel)).AddTo(review);
-    }
+    public static ByLawReview WithMotions(
+        Scenario scenario,
+        ReviewSource? source,
+        ByLawReview review,
+        CancellationToken cancel = default
+    ) => new MotionDrafter(new ReviewContext(scenario, source, cancel)).AddTo(review);
 
     /// <summary>A linted charter with the review of its findings and their motions. Accepted findings are left out of it.</summary>
     public static LintedCharter AddTo(LintedCharter charter, CancellationToken cancel = default) =>
@@ -38,7 +35,6 @@ public static class Review
 
     private static LintedCharter AddTo(LintedCharter charter, bool withMotions, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(charter);
         var rules = new ReviewContext(charter.Scenario!, charter.Source, cancel);
         var hidden = new HashSet<string>();
         var isUnchanged =

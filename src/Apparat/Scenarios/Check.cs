@@ -5,7 +5,7 @@ namespace Apparat;
 /// <param name="Hindsight">What a contemporary could not have known, if a day was given.</param>
 /// <param name="Verdicts">Each outcome said of each contender on the record's last day; empty without a record.</param>
 /// <param name="HeadlineHolds">Whether the record satisfies the main outcome for the holder asked about; null if it cannot be judged.</param>
-public sealed record CheckResult(
+internal sealed record CheckResult(
     ReadResult Read,
     ImmutableArray<Diagnostic> Hindsight,
     ImmutableArray<(string Outcome, string Person, bool Holds)> Verdicts,
@@ -21,7 +21,7 @@ public sealed record CheckResult(
 }
 
 /// <summary>Reads a scenario and judges its outcomes on the record.</summary>
-public static class Check
+internal static class Check
 {
     /// <summary>Checks a scenario; with <paramref name="asOf"/> also against hindsight.</summary>
     /// <exception cref="FileNotFoundException">There is no such scenario.</exception>

@@ -5,7 +5,7 @@ namespace Apparat;
 /// <param name="Before">Its text.</param>
 /// <param name="After">The formatted text.</param>
 /// <param name="Read">What reading it gave, for its diagnostics and their lines.</param>
-public sealed record FormatResult(string File, string Before, string After, ReadResult Read)
+internal sealed record FormatResult(string File, string Before, string After, ReadResult Read)
 {
     /// <summary>Whether anything changes.</summary>
     public bool Changes => Before != After;
@@ -15,7 +15,7 @@ public sealed record FormatResult(string File, string Before, string After, Read
 }
 
 /// <summary>Formats scenario files.</summary>
-public static class Format
+internal static class Format
 {
     private static ScenarioFormatter Formatter => new(Words.Lexicon);
 
@@ -35,7 +35,6 @@ public static class Format
     /// <summary>Writes what formatting changed: the whole file or nothing.</summary>
     public static void Write(FormatResult result)
     {
-        ArgumentNullException.ThrowIfNull(result);
         WholeFile.Write(result.File, result.After);
     }
 }

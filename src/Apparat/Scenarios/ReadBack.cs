@@ -6,7 +6,7 @@ namespace Apparat;
 /// <param name="Says">The document's own words; null if not given.</param>
 /// <param name="Gist">What the document says in other words than its own; null if not given.</param>
 /// <param name="DefaultOf">The law that fills a gap of the charter with it; null for a clause of the charter.</param>
-public sealed record ReadClause(
+internal sealed record ReadClause(
     string Id,
     ImmutableArray<(string Name, string Canonical, string English)> Sentences,
     string? Says,
@@ -15,12 +15,11 @@ public sealed record ReadClause(
 );
 
 /// <summary>Reads a charter back in the English of by-laws, so that its writer sees what was understood.</summary>
-public static class ReadBack
+internal static class ReadBack
 {
     /// <summary>Every clause of a charter, in its order.</summary>
     public static ImmutableArray<ReadClause> Of(Scenario scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         var writer = new SentenceWriter(Words.Of(scenario), scenario);
         return
         [

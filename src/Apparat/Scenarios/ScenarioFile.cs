@@ -44,7 +44,7 @@ public static class ScenarioFile
     /// and reading it says why.
     /// </summary>
     /// <exception cref="FileNotFoundException">It is a folder without scenarios.</exception>
-    public static ImmutableArray<string> All(string name) =>
+    internal static ImmutableArray<string> All(string name) =>
         name == StandardInput || Look(name) is not null || !Directory.Exists(name) ? [name]
         : ScenarioSearch.Below(name) is { IsEmpty: false } below ? below
         : throw new FileNotFoundException(
@@ -53,11 +53,8 @@ public static class ScenarioFile
         );
 
     /// <summary>The scenarios that can be named by what has been typed so far: those in the folder typed, and the shipped ones.</summary>
-    public static IEnumerable<string> StartingWith(string typed)
-    {
-        ArgumentNullException.ThrowIfNull(typed);
-        return Beside(typed).Concat(Shipped()).Where(n => n.StartsWith(typed, StringComparison.OrdinalIgnoreCase)).Distinct();
-    }
+    internal static IEnumerable<string> StartingWith(string typed) =>
+        Beside(typed).Concat(Shipped()).Where(n => n.StartsWith(typed, StringComparison.OrdinalIgnoreCase)).Distinct();
 
     // Scenarios in the folder in which a name would lie, named in the same way.
     private static IEnumerable<string> Beside(string name)
@@ -202,9 +199,8 @@ public static class ScenarioFile
     /// left out.
     /// </summary>
     /// <exception cref="IOException">A file cannot be read.</exception>
-    public static ImmutableArray<string> Changes(IEnumerable<string> sentences)
+    internal static ImmutableArray<string> Changes(IEnumerable<string> sentences)
     {
-        ArgumentNullException.ThrowIfNull(sentences);
         return
         [
             .. sentences.SelectMany(s =>
@@ -217,7 +213,7 @@ public static class ScenarioFile
 
     /// <summary>The lines of a file that say anything; <c>-</c> reads standard input.</summary>
     /// <exception cref="ScenarioException">It is no text.</exception>
-    public static ImmutableArray<string> Lines(string file)
+    internal static ImmutableArray<string> Lines(string file)
     {
         var diagnostics = new Diagnostics();
         byte[] bytes;

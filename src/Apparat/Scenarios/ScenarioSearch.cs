@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Apparat;
 
 /// <summary>Finds every scenario below a folder.</summary>
-public static partial class ScenarioSearch
+internal static partial class ScenarioSearch
 {
     private static readonly EnumerationOptions Plain = new()
     {

@@ -28,84 +28,11 @@ public static class Words
     internal static Assembly[] Assemblies => [.. Lexicon.Entries.Select(e => e.Type.Assembly).Distinct()];
 
     /// <summary>The words somebody means by a name or by a piece of a sentence; empty if nothing comes close.</summary>
-    public static ImmutableArray<WordPage> Find(string text) => WordPage.Find(All, text);
+    internal static ImmutableArray<WordPage> Find(string text) => WordPage.Find(All, text);
 
     /// <summary>The JSON Schema of scenario files, with the examples of all words: <c>docs/reference/scenario.schema.json</c>.</summary>
-    public static string Schema() => ScenarioSchema.Text(Lexicon);
+    internal static string Schema() => ScenarioSchema.Text(Lexicon);
 
-    /// <summary>The reference of all words, in Markdown: <c>docs/reference/words.md</c>.</summary>
-    public static string Markdown()
-    {
-        var text = new StringBuilder();
-        text.Append("# Words\n\n");
-        text.Append("<!-- Made from the vocabulary: APPARAT_RECORD=1 ./test -->\n\n");
-        text.Append(
-            "Every sentence pattern that a scenario can use. Replace the parts in angle brackets with your own; you can leave out the parts in square brackets. "
-        );
-        text.Append(
-            "You can add conditions to a sentence in any order, each of them once. `shall` and `may` make no difference; `must` makes a duty. "
-        );
-        text.Append("Lint checks patterns marked *linted*, but the simulation leaves them out; each says why.\n");
-        foreach (var (title, about) in WordPage.Order)
-        {
-            var pages = All.Where(p => p.Family == title).ToList();
-            if (pages.Count == 0)
-                continue;
-            text.Append("\n## ").Append(title).Append("\n\n").Append(Writing.Capital(about)).Append(".\n");
-            foreach (var page in pages)
-                Append(text, page);
-        }
-        text.Append("\n## Parameters of every scenario\n\nSet any parameter by name, under `priors:` or with `--set NAME=VALUE`.\n");
-        Append(text, new Pace().Parameters);
-        return ForPeople(text.ToString());
-    }
-
-    /// <summary>Patterns with their slots named as scenario files name them. JSON keeps the released names.</summary>
+    /// <summary>Patterns with their slots named as scenario files name them. JSON has the names of the code.</summary>
     internal static string ForPeople(string patterns) => patterns.Replace("<organ>", "<body>").Replace("<organs>", "<bodies>");
-
-    private static void Append(StringBuilder text, WordPage page)
-    {
-        text.Append("\n### ").Append(page.Name).Append(page.Played ? "" : " *(linted)*").Append("\n\n");
-        if (page.Meaning.Length > 0)
-            text.Append(page.Meaning).Append("\n\n");
-        foreach (var sentence in page.Sentences)
-            text.Append("- `").Append(sentence).Append("`\n");
-        if (page.Example is { } example && !page.Sentences.Contains(example))
-            text.Append("- for example: *").Append(example).Append("*\n");
-        if (page.Wording is { } wording)
-            text.Append("- in by-laws: ").Append(wording.Replace("<", "`<").Replace(">", ">`")).Append('\n');
-        if (page.With.Length > 0)
-            text.Append(page.IsTail ? "- goes with: " : "- conditions: ")
-                .Append(string.Join(", ", page.With.Select(w => page.IsTail ? w.Name : $"`{w.Sentence}`")))
-                .Append('\n');
-        foreach (var hold in page.Holds)
-            text.Append("- power: ").Append(hold.Replace("<", "`<").Replace(">", ">`")).Append('\n');
-        if (page.References.Length > 0)
-            text.Append("- if removed: ").Append(string.Join("; or ", page.References)).Append('\n');
-        if (page.Unplayed is { } why)
-            text.Append("- not simulated: ").Append(why).Append('\n');
-        if (page.PlayedAs is { } instead)
-            text.Append("- the simulation uses instead: ").Append(instead).Append('\n');
-        if (page.Standard)
-            text.Append("- used unless the scenario chooses its own\n");
-        if (page.Parameters.Length > 0)
-            Append(text, page.Parameters);
-    }
-
-    private static void Append(StringBuilder text, IEnumerable<Parameter> parameters)
-    {
-        text.Append("\n| parameter | assumed range | unit | meaning | source |\n| --- | --- | --- | --- | --- |\n");
-        foreach (var p in parameters)
-            text.Append("| `")
-                .Append(p.Name)
-                .Append("` | `")
-                .Append(p.Prior.Notation)
-                .Append("` | ")
-                .Append(p.Unit)
-                .Append(" | ")
-                .Append(p.Meaning)
-                .Append(" | ")
-                .Append(p.Source)
-                .Append(" |\n");
-    }
 }

@@ -24,12 +24,7 @@ public static class CountSeats
     }
 
     /// <summary>The same options with by-laws, which supply the terms and appointers that a list lacks.</summary>
-    public static SeatOptions WithRules(SeatOptions options, ByLawDocument rules)
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        ArgumentNullException.ThrowIfNull(rules);
-        return options with { Rules = new(rules.Book) };
-    }
+    internal static SeatOptions WithRules(SeatOptions options, ByLawDocument rules) => options with { Rules = new(rules.Book) };
 
     /// <summary>Who can take control by some rules, with the ends of terms that a list gives in place of assumed ones.</summary>
     internal static ControlAnswer Control(ByLawDocument rules, TableInputFile list, SeatOptions options, CancellationToken cancel)

@@ -44,7 +44,7 @@ public sealed class Recount
     /// <summary>Reads a file of votes (CSV or Excel), a folder with such files, or a scenario with a folder "recount" next to it.</summary>
     /// <exception cref="FileNotFoundException">There are no such tables.</exception>
     /// <exception cref="ScenarioException">They have errors, or it is not clear how to read them.</exception>
-    public static Recount Load(string name, CancellationToken cancel = default)
+    internal static Recount Load(string name, CancellationToken cancel = default)
     {
         try
         {
@@ -58,7 +58,7 @@ public sealed class Recount
 
     /// <summary>The answer with its tables and pictures.</summary>
     /// <param name="since">Members who came after this day are new; null for the day that <c>apparat recount</c> takes.</param>
-    public Report Report(DateOnly? since = null) => Count(since is { } day ? new CameAfterCriterion(day) : UsualNewcomers).Report;
+    internal Report Report(DateOnly? since = null) => Count(since is { } day ? new CameAfterCriterion(day) : UsualNewcomers).Report;
 
     /// <summary>Counts all votes, or those with some words in their name. A scenario's question is answered only from all.</summary>
     internal RecountAnswer Count(NewMemberCriterion newcomers, string? only = null)

@@ -4,7 +4,7 @@ namespace Apparat;
 /// <param name="Account">The account.</param>
 /// <param name="Model">The full model.</param>
 /// <param name="ModelFile">The file of the full model.</param>
-public sealed record LoadedAccount(Account Account, Scenario Model, string ModelFile)
+internal sealed record LoadedAccount(Account Account, Scenario Model, string ModelFile)
 {
     /// <summary>Its edits as people say them: those that <c>--with</c> takes.</summary>
     public ImmutableArray<string> Sentences => [.. Account.Switches.Select(s => s.Sentence)];
@@ -13,7 +13,7 @@ public sealed record LoadedAccount(Account Account, Scenario Model, string Model
 /// <summary>
 /// Loads and compares historians' interpretations: the files in a scenario's <c>accounts</c> folder, and any file that the user names.
 /// </summary>
-public static class Accounts
+internal static class Accounts
 {
     private const string Folder = "accounts";
 
@@ -65,7 +65,6 @@ public static class Accounts
     /// <remarks>The record settles only outcomes and measures that depend on nothing but seats in the bodies it covers.</remarks>
     public static RecordedRow? Recorded(Scenario scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         var covers = scenario.Record.Covers;
         if (scenario.Record.Tenures.IsEmpty)
             return null;

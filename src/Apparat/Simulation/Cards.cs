@@ -35,7 +35,7 @@ public static class Cards
 
     /// <summary>The claims that cards name, judged, each once.</summary>
     /// <exception cref="ArgumentException">A card names a claim that the ledger does not have.</exception>
-    public static ImmutableArray<JudgedClaim> ClaimsOf(ImmutableArray<Card> cards, Ledger? ledger)
+    internal static ImmutableArray<JudgedClaim> ClaimsOf(ImmutableArray<Card> cards, Ledger? ledger)
     {
         var known = ledger?.Claims.ToDictionary(c => c.Claim.Id) ?? [];
         return
@@ -55,7 +55,7 @@ public static class Cards
     /// <param name="text">The table as <see cref="CardJson"/> writes it.</param>
     /// <param name="scenario">The scenario it is said to be of.</param>
     /// <exception cref="ResultException">It is no table, of other cards, or of runs that are not simulated so any more.</exception>
-    public static async Task<CardTable> Read(string text, Scenario scenario)
+    internal static async Task<CardTable> Read(string text, Scenario scenario)
     {
         CardTable table;
         try

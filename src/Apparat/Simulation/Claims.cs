@@ -3,7 +3,7 @@ using System.Text;
 namespace Apparat;
 
 /// <summary>Checks the claims about a case, shipped or added by the user, against its dated record.</summary>
-public sealed class Claims
+internal sealed class Claims
 {
     /// <summary>Where a case keeps its ledger, seen from its scenario; the first that is there counts.</summary>
     public static ImmutableArray<string> LedgerFiles { get; } = ["record/claims.csv", "record/claims.yaml"];
@@ -163,11 +163,7 @@ public sealed class Claims
     /// <summary>
     /// Judges a statement in ordinary words by the record and the ledger. A question gets the rows that bear on it, and no verdict.
     /// </summary>
-    public Answer Ask(string line)
-    {
-        ArgumentNullException.ThrowIfNull(line);
-        return AskInTurn([line])[0];
-    }
+    public Answer Ask(string line) => AskInTurn([line])[0];
 
     /// <summary>Answers lines that follow one another, so that "he" may be somebody from the line before.</summary>
     internal ImmutableArray<Answer> AskInTurn(IEnumerable<string> lines) => _asker.Value.Ask(lines.Select(l => PlainText.Of(l).Trim()));

@@ -93,7 +93,7 @@ public static class Counterfactual
     /// <param name="runner">Who plays.</param>
     /// <param name="progress">Receives progress.</param>
     /// <param name="cancel">When cancelled, what is finished is reported.</param>
-    public static async Task<AttackTable> Attack(
+    internal static async Task<AttackTable> Attack(
         Scenario scenario,
         Amendment? both,
         Amendment change,

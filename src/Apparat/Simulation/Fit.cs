@@ -39,9 +39,8 @@ public static class Fit
     /// The facts of a scenario. If it states none, they are read from its record: how much of each body stays until the day and after
     /// it, and when each contender leaves the body that they compete for.
     /// </summary>
-    public static ImmutableArray<ObservedFact> Facts(Scenario scenario, DateOnly until)
+    internal static ImmutableArray<ObservedFact> Facts(Scenario scenario, DateOnly until)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         if (!scenario.Facts.IsEmpty)
             return scenario.Facts;
         var (record, calendar) = (Course.OnRecord(scenario), scenario.Calendar);

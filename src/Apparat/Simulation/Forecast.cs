@@ -7,7 +7,7 @@ public static class Forecast
 
     /// <summary>Where a scenario keeps what happened: observed.csv for a folder, NAME.observed.csv for NAME.yaml.</summary>
     /// <exception cref="FileNotFoundException">There is no such scenario.</exception>
-    public static string FileOf(string scenario)
+    internal static string FileOf(string scenario)
     {
         var file = scenario == ScenarioFile.StandardInput ? ScenarioFile.MainFile : ScenarioFile.Find(scenario);
         return ScenarioFile.IsOfItsFolder(file)
@@ -18,7 +18,7 @@ public static class Forecast
     /// <summary>Reads a table of what to forecast and what happened. Days on which the real seats are given are left out.</summary>
     /// <exception cref="FileNotFoundException">There is no such file.</exception>
     /// <exception cref="ScenarioException">It has errors.</exception>
-    public static ImmutableArray<ForecastTarget> Targets(Scenario scenario, string file)
+    internal static ImmutableArray<ForecastTarget> Targets(Scenario scenario, string file)
     {
         if (!File.Exists(file))
             throw new FileNotFoundException(
@@ -55,7 +55,7 @@ public static class Forecast
 
     /// <summary>Scores a table with the columns forecast (a probability) and outcome (yes or no).</summary>
     /// <exception cref="ScenarioException">It has errors.</exception>
-    public static ProbabilityScores Score(string file)
+    internal static ProbabilityScores Score(string file)
     {
         var source = new NumberTableFile(file);
         var forecasts = source.Numbers(source.Find("forecast", "forecasts", "probability", "p"));

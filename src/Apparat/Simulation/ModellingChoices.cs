@@ -1,7 +1,7 @@
 namespace Apparat;
 
 /// <summary>The design choices of the model with their alternatives, for the robustness check.</summary>
-public static class ModellingChoices
+internal static class ModellingChoices
 {
     private const string Leanings = "leanings";
 
@@ -182,7 +182,6 @@ public static class ModellingChoices
     /// <param name="choices">Those to choose from; all if left out.</param>
     public static ImmutableArray<ModellingChoice> Of(Scenario scenario, ImmutableArray<Choice> choices = default)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         var known = scenario.Parameters.Select(p => p.Name).ToHashSet();
         if (scenario.Question is { } question && scenario.Cast.Branches.Any(b => b.Leanings.Any(l => l.Head == question.Holder)))
             known.Add(Leanings);

@@ -11,7 +11,7 @@ public static class Responsible
     private static readonly string[] Headings = ["date", "body", "question", "for", "against"];
 
     /// <summary>The file of the divisions of a scenario's record; null if it has none.</summary>
-    public static string? FileOf(string scenario) =>
+    internal static string? FileOf(string scenario) =>
         scenario != ScenarioFile.StandardInput
         && Path.Combine(Path.GetDirectoryName(Path.GetFullPath(ScenarioFile.Find(scenario)))!, RecordFile) is var file
         && File.Exists(file)

@@ -12,9 +12,8 @@ public static class Sensitivity
     /// <param name="inputs">The columns of inputs; none for all other columns of numbers, or the parameters in a table of runs.</param>
     /// <param name="cancel">Stops the work.</param>
     /// <exception cref="ScenarioException">The table cannot be used.</exception>
-    public static SensitivityAnswer OfTable(string file, string? result, IReadOnlyList<string> inputs, CancellationToken cancel = default)
+    internal static SensitivityAnswer OfTable(string file, string? result, IReadOnlyList<string> inputs, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(inputs);
         var source = new NumberTableFile(file);
         var headings = source.Table.Headings;
         var isOfRuns = headings.Contains("fingerprint");

@@ -59,9 +59,8 @@ public static class Substitute
 
     /// <summary>An outcome by name; null for the main outcome of the question, or the only one there is.</summary>
     /// <exception cref="ArgumentException">There is none of that name, or none can be chosen; the message says which there are.</exception>
-    public static Outcome OutcomeOf(Scenario scenario, string? name)
+    internal static Outcome OutcomeOf(Scenario scenario, string? name)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         if (scenario.Outcomes.IsEmpty)
             throw new ArgumentException(Counterfactual.NoOutcomes);
         name ??= scenario.Question?.Headline ?? (scenario.Outcomes is [var only] ? only.Name : null);

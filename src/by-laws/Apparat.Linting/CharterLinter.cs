@@ -66,7 +66,7 @@ public sealed record LintResult(
 }
 
 /// <summary>Runs the lint rules on a charter.</summary>
-public static partial class CharterLinter
+internal static partial class CharterLinter
 {
     /// <summary>All rules, by id.</summary>
     public static ImmutableArray<LintRule> Rules { get; } = [.. Every.OrderBy(r => r.Id, StringComparer.Ordinal)];
@@ -80,7 +80,6 @@ public static partial class CharterLinter
     /// <summary>Everything the rules find.</summary>
     public static LintResult Lint(LintContext context)
     {
-        ArgumentNullException.ThrowIfNull(context);
         return Measure(context, [.. Rules.SelectMany(r => r.Check(context)).Select(Going)]);
 
         Finding Going(Finding finding)

@@ -1,7 +1,7 @@
 namespace Apparat.Sentences;
 
 /// <summary>What sort of thing a body is.</summary>
-public enum BodyKind
+internal enum BodyKind
 {
     /// <summary>The ordinary members and their general meeting: they are counted, and have no seats.</summary>
     Membership,
@@ -19,7 +19,7 @@ public enum BodyKind
 /// <summary>A body or office that a document names. What the document does not say is null.</summary>
 /// <param name="Name">The name that readings use.</param>
 /// <param name="Kind">What sort of thing it is.</param>
-public sealed record Body(string Name, BodyKind Kind)
+internal sealed record Body(string Name, BodyKind Kind)
 {
     /// <summary>Its other names in the document.</summary>
     public ImmutableArray<string> Also { get; init; } = [];

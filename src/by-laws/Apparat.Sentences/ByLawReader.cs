@@ -1,7 +1,7 @@
 namespace Apparat.Sentences;
 
 /// <summary>Reads the sentences of by-laws.</summary>
-public sealed class ByLawReader
+internal sealed class ByLawReader
 {
     /// <summary>The most readings that are offered for one sentence.</summary>
     public const int MostCandidates = 3;
@@ -27,11 +27,8 @@ public sealed class ByLawReader
     }
 
     /// <summary>Finds the bodies of a document and reads each of its sentences.</summary>
-    public static DocumentReading Read(IReadOnlyList<SourceSentence> sentences, CancellationToken cancel = default)
-    {
-        ArgumentNullException.ThrowIfNull(sentences);
-        return Read(sentences, trace: null, cancel);
-    }
+    public static DocumentReading Read(IReadOnlyList<SourceSentence> sentences, CancellationToken cancel = default) =>
+        Read(sentences, trace: null, cancel);
 
     /// <summary>Reads a document, and gives the wordings that were found in each sentence, by its index.</summary>
     internal static ILookup<int, FoundWording> Trace(IReadOnlyList<SourceSentence> sentences, CancellationToken cancel)

@@ -4,7 +4,7 @@ namespace Apparat.Sentences;
 /// <param name="Bodies">Its bodies and offices.</param>
 /// <param name="Attributes">What its rules say people may share, such as an employer. A scenario must declare these.</param>
 /// <param name="Sentences">One reading for each sentence, in the same order.</param>
-public sealed record DocumentReading(
+internal sealed record DocumentReading(
     ImmutableArray<Body> Bodies,
     ImmutableArray<string> Attributes,
     ImmutableArray<SentenceReading> Sentences
@@ -15,7 +15,7 @@ public sealed record DocumentReading(
 }
 
 /// <summary>What became of a sentence.</summary>
-public enum SentenceStatus
+internal enum SentenceStatus
 {
     /// <summary>It is not about power.</summary>
     Aside,
@@ -29,7 +29,7 @@ public enum SentenceStatus
 
 /// <summary>What one sentence says.</summary>
 /// <param name="Status">What became of it.</param>
-public sealed record SentenceReading(SentenceStatus Status)
+internal sealed record SentenceReading(SentenceStatus Status)
 {
     /// <summary>The rules it states or adds to, as sentences of the scenario language.</summary>
     public ImmutableArray<string> Readings { get; init; } = [];

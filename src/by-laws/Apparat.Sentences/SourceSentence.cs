@@ -4,4 +4,4 @@ namespace Apparat.Sentences;
 /// <param name="Text">Its own words, without markup, number or lead-in.</param>
 /// <param name="Headings">The headings above it, the outermost first.</param>
 /// <param name="LeadIn">For a list item, the index of the earlier sentence that it continues ("The Board may:").</param>
-public sealed record SourceSentence(string Text, ImmutableArray<string> Headings, int? LeadIn = null);
+internal sealed record SourceSentence(string Text, ImmutableArray<string> Headings, int? LeadIn = null);

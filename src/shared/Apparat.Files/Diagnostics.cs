@@ -1,7 +1,7 @@
 namespace Apparat.Files;
 
 /// <summary>Collects the messages about a file, so that one pass reports all mistakes.</summary>
-public sealed class Diagnostics
+internal sealed class Diagnostics
 {
     /// <summary>The most diagnostics that are kept, errors before all else; a file with more errors is rarely the file that was meant.</summary>
     public const int Most = 500;

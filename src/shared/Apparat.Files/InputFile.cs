@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Apparat.Files;
 
 /// <summary>Reads users' files, up to a size limit.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class InputFile
+internal static class InputFile
 {
     /// <summary>The bytes of a file; a few more than may be read tell its reader that it is too long, without taking it into memory.</summary>
     /// <exception cref="IOException">It cannot be read.</exception>
@@ -20,7 +17,6 @@ public static class InputFile
     /// <summary>The same with another limit.</summary>
     public static byte[] Read(Stream stream, int mostBytes)
     {
-        ArgumentNullException.ThrowIfNull(stream);
         using var bytes = new MemoryStream();
         var buffer = new byte[1 << 16];
         for (int n; bytes.Length <= mostBytes && (n = stream.Read(buffer)) > 0; )
@@ -39,7 +35,6 @@ public static class InputFile
     /// <param name="folder">The folder, by its full path.</param>
     public static Func<string, byte[]?> Beside(string folder)
     {
-        ArgumentNullException.ThrowIfNull(folder);
         // The root of a disk ends with a separator as it is.
         var within = folder.TrimEnd(Path.DirectorySeparatorChar) + Path.DirectorySeparatorChar;
         return name =>

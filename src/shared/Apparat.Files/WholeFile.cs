@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text;
 
 namespace Apparat.Files;
@@ -7,8 +6,7 @@ namespace Apparat.Files;
 /// Writes files whole or not at all: beside their place first, and then moved there. Whatever stops it, a full disk or the end of the
 /// program, the file that was there is still there as it was.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class WholeFile
+internal static class WholeFile
 {
     private const string Unfinished = ".apparat-*.part";
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
@@ -30,7 +28,6 @@ public static class WholeFile
     public static void Write(string file, Action<Stream> write, bool replace = true, bool lasting = true)
     {
         ArgumentException.ThrowIfNullOrEmpty(file);
-        ArgumentNullException.ThrowIfNull(write);
         if (IsDevice(file))
         {
             using var device = new FileStream(file, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
@@ -80,14 +77,11 @@ public static class WholeFile
     public static bool IsFailure(Exception e) => e is IOException or UnauthorizedAccessException or ArgumentOutOfRangeException;
 
     /// <summary>Why a file could not be written, without the name of the one that was written beside its place.</summary>
-    public static string Reason(Exception e)
-    {
-        ArgumentNullException.ThrowIfNull(e);
-        return e is UnauthorizedAccessException ? "access is denied."
-            : e is ArgumentOutOfRangeException ? "it is too large for this disk."
-            : e.Message.IndexOf(" : '", StringComparison.Ordinal) is > 0 and var at ? $"{e.Message[..at]}."
-            : e.Message;
-    }
+    public static string Reason(Exception e) =>
+        e is UnauthorizedAccessException ? "access is denied."
+        : e is ArgumentOutOfRangeException ? "it is too large for this disk."
+        : e.Message.IndexOf(" : '", StringComparison.Ordinal) is > 0 and var at ? $"{e.Message[..at]}."
+        : e.Message;
 
     /// <summary>Removes what programs left in a folder that were ended while they wrote a file.</summary>
     public static void RemoveUnfinished(string folder)

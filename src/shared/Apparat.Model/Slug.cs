@@ -1,17 +1,14 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Text;
 
 namespace Apparat.Model;
 
 /// <summary>Names of people, bodies and clauses as parts of the names of columns.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Slug
+internal static class Slug
 {
     /// <summary>Lower case letters and digits of any script, everything else one underscore: "Möller, J." is <c>möller_j</c>.</summary>
     public static string Of(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var slug = new StringBuilder(text.Length);
         foreach (var sign in text.EnumerateRunes())
         {

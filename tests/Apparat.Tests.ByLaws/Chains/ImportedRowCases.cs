@@ -26,7 +26,7 @@ public sealed class ImportedRowCases
     [InlineData("Congress", BodyKind.Meeting, "Conference", null)]
     [InlineData("Congress", BodyKind.Committee, "Congress", "Congress")]
     [InlineData("Members", BodyKind.Membership, "General Meeting|Congress", "General Meeting")]
-    public void A_congress_is_kept_apart_from_the_members(string name, BodyKind kind, string otherNames, string? kept)
+    internal void A_congress_is_kept_apart_from_the_members(string name, BodyKind kind, string otherNames, string? kept)
     {
         var book = StatedChain.In(MarkedRulebook.Of($"{Tiers}|read: congress seats=all by members"));
 

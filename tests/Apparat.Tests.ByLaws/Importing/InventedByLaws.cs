@@ -78,7 +78,9 @@ public sealed class InventedByLaws
         return review
             .WeakPoints.Select(w => $"{w.Level}: {w.Statement} ({string.Join(", ", w.Clauses.Select(c => c.Id))})\n  {w.Story}")
             .Concat(
-                review.Questions.Select(q => $"? {q.Severity} {q.Key}: {q.Question} ({string.Join(", ", q.ClausesToRead.Select(c => c.Id))})")
+                review.Questions.Select(q =>
+                    $"? {q.Severity} {q.Key}: {q.Question} ({string.Join(", ", q.ClausesToRead.Select(c => c.Id))})"
+                )
             );
     }
 

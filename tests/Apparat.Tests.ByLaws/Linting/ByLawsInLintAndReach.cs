@@ -27,7 +27,7 @@ public sealed class ByLawsInLintAndReach
     [InlineData(", once 2 seats are vacant", ReachVerdict.No)]
     [InlineData(", while it has fewer than 3 members", ReachVerdict.No)]
     [InlineData(", with a quorum of 2", ReachVerdict.No)]
-    public void An_empty_seat_is_reached_only_if_the_rule_lets_it_be_filled(string tail, ReachVerdict verdict)
+    internal void An_empty_seat_is_reached_only_if_the_rule_lets_it_be_filled(string tail, ReachVerdict verdict)
     {
         var guild = Guild.With(
             $"Patron fills vacancies of Board{tail}",

@@ -2,27 +2,27 @@ using static Apparat.Tests.ProposalSamples;
 
 namespace Apparat.Tests;
 
-/// <summary>The public call, whose two documents are read as any other is.</summary>
+/// <summary>A proposal, whose two documents are read as any other is.</summary>
 public sealed class ProposalFacts
 {
     private static readonly string Amended = Choir.Replace("elected by the members", "appointed by the Chair");
 
-    public static TheoryData<string, ProposalForm> Forms =>
+    public static TheoryData<string, string> Forms =>
         new()
         {
-            { Amended, ProposalForm.WholeText },
-            { Choir.Replace("elected by the members", "~~elected by the members~~ appointed by the Chair"), ProposalForm.Redline },
-            { "In section 3, strike \"elected by the members\" and insert \"appointed by the Chair\".", ProposalForm.Resolution },
+            { Amended, nameof(ProposalForm.WholeText) },
+            { Choir.Replace("elected by the members", "~~elected by the members~~ appointed by the Chair"), nameof(ProposalForm.Redline) },
+            { "In section 3, strike \"elected by the members\" and insert \"appointed by the Chair\".", nameof(ProposalForm.Resolution) },
         };
 
     [Theory]
     [MemberData(nameof(Forms))]
-    public void Every_form_is_read_as_the_text_that_it_makes(string text, ProposalForm form)
+    public void Every_form_is_read_as_the_text_that_it_makes(string text, string form)
     {
         static IEnumerable<string> Readings(ImportedDocument document) =>
             document.Sentences.Select(s => $"{s.Key} {s.Id} {s.Reading.Status}");
         var proposal = Proposal.Read([File(Choir)], [File(text, "proposal.txt")]);
-        Assert.Equal(form, proposal.Form);
+        Assert.Equal(form, $"{proposal.Form}");
         Assert.Empty(proposal.Unplaced);
         Assert.Equal(Readings(Import.ReadAll([File(Choir)])), Readings(proposal.Current));
         Assert.Equal(Readings(Import.ReadAll([File(Amended)])), Readings(proposal.Proposed));

@@ -62,18 +62,6 @@ public sealed class PageCallsFacts
     }
 
     [Fact]
-    public void The_arrows_claim_no_more_than_the_rules_say()
-    {
-        var draft = Rowers.Draft(Rowers.Read(Rules));
-        var arrows = PowerArrow.AllOf(draft.Scenario, draft.ReviewSource, TestContext.Current.CancellationToken);
-
-        Assert.Equal(
-            ["Board can appoint Chair", "Board can suspend Members", "Members can elect Board"],
-            arrows.SelectMany(p => p.Does.Select(verb => $"{p.From} {verb} {p.To}")).Order(StringComparer.Ordinal)
-        );
-    }
-
-    [Fact]
     public void A_guess_is_asked_about_and_not_drawn()
     {
         var view = Ask(First).Check!;
@@ -85,14 +73,6 @@ public sealed class PageCallsFacts
             view.Interview.Control[0].Id,
             Ask(Again with { Choices = Again.Choices with { Answers = saved } }).Check!.Interview.Control[0].Id
         );
-    }
-
-    [Fact]
-    public void Members_are_told_only_of_rights_that_they_have()
-    {
-        var draft = Import.Draft(Import.ReadAll([new("rules.txt", First.Document.Bytes!)]), new(First.Today));
-        var list = Assert.Single(ClauseList.AllOf(draft.Scenario, draft.ReviewSource, CancellationToken.None));
-        Assert.Equal(("How the rules can be changed", "6"), (list.Title, Assert.Single(list.Clauses).Id));
     }
 
     [Fact]

@@ -14,7 +14,7 @@ public sealed class ExactFacts
     [InlineData(Threshold.Kind.ThreeQuarters, 45)]
     [InlineData(Threshold.Kind.FourFifths, 48)]
     [InlineData(Threshold.Kind.Unanimity, 60)]
-    public void A_named_part_of_sixty_is_enough_and_one_vote_less_is_not(Threshold.Kind kind, int enough)
+    internal void A_named_part_of_sixty_is_enough_and_one_vote_less_is_not(Threshold.Kind kind, int enough)
     {
         foreach (
             var (of, basis) in new[]

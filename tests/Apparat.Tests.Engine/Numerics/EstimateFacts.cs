@@ -107,25 +107,6 @@ public sealed class EstimateFacts
     public void Worlds_of_different_lengths_are_not_paired() => Assert.Throws<ArgumentException>(() => PairedCounts.Of([1, 0], [1]));
 
     [Fact]
-    public void Bootstrap_intervals_of_a_mean_cover_the_truth()
-    {
-        var covered = 0;
-        const int repeats = 400;
-        for (var r = 0; r < repeats; r++)
-        {
-            var chance = new Chance(13, (ulong)r);
-            var values = Enumerable.Range(0, 50).Select(i => chance.Exponential(Draw, (ulong)i, 0)).ToArray();
-            covered += Covers(Bootstrap.Mean(values, 200, 5), 1);
-        }
-        // A percentile interval of fifty skewed values is known to fall a little short of its name.
-        Assert.InRange((double)covered / repeats, 0.87, 0.98);
-    }
-
-    [Fact]
-    public void A_bootstrap_asked_twice_answers_the_same() =>
-        Assert.Equal(Bootstrap.Mean([1, 2, 4, 8], 100, 3), Bootstrap.Mean([1, 2, 4, 8], 100, 3));
-
-    [Fact]
     public void Moments_are_those_of_the_textbook() =>
         Gen.Double[-1e3, 1e3]
             .Array[2, 40]
@@ -145,7 +126,6 @@ public sealed class EstimateFacts
     public void Nothing_run_gives_nothing_known()
     {
         Assert.False(Proportion.Wilson(0, 0).IsDefined);
-        Assert.False(Bootstrap.Mean([], 10, 1).IsDefined);
         Assert.False(new Moments().Estimate.IsDefined);
         Assert.Equal(1, Proportion.RuleOfThree(2));
         Assert.Equal(0.003, Proportion.RuleOfThree(1000), 1e-15);

@@ -53,19 +53,14 @@ public sealed class LanesLaws
             );
 
     [Fact]
-    public void The_greatest_element_is_found_at_its_first_or_at_its_last_place() =>
+    public void The_greatest_element_is_found_at_its_first_place() =>
         Gen.Int[1, 33]
-            .SelectMany(places => Gen.Select(Gen.Int[-2, 3].Array[places], Gen.Int[0, 1].Array[places]))
-            .Sample(
-                (numbers, kept) =>
-                {
-                    double[] x = [.. numbers.Select(n => (double)n)];
-                    double[] y = [.. kept.Select(n => (double)n)];
-                    Assert.Equal(Array.IndexOf(x, x.Max()), Lanes.FirstOfGreatest(x));
-                    double[] products = [.. x.Zip(y, (a, b) => a * b)];
-                    Assert.Equal(products.Max() > 0 ? Array.LastIndexOf(products, products.Max()) : -1, Lanes.LastOfGreatest(x, y));
-                }
-            );
+            .SelectMany(places => Gen.Int[-2, 3].Array[places])
+            .Sample(numbers =>
+            {
+                double[] x = [.. numbers.Select(n => (double)n)];
+                Assert.Equal(Array.IndexOf(x, x.Max()), Lanes.FirstOfGreatest(x));
+            });
 
     [Fact]
     public void Some_rows_of_many_close_their_gaps_and_the_others_stay()

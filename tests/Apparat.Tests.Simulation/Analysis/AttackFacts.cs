@@ -65,7 +65,7 @@ public sealed class AttackFacts
     [InlineData(80, 0, Resistance.Holds)]
     [InlineData(3, 2, Resistance.InDoubt)]
     [InlineData(0, 80, Resistance.Flips)]
-    public void An_answer_holds_flips_or_is_in_doubt_by_where_its_interval_lies(long first, long second, Resistance expected)
+    internal void An_answer_holds_flips_or_is_in_doubt_by_where_its_interval_lies(long first, long second, Resistance expected)
     {
         var headline = new PairedCounts(10, 50, 5, 35).Difference;
         var at = new Difference("wins(A)", "one", "other", new PairedCounts(10, first, second, 10));

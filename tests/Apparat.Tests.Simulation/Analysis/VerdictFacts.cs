@@ -19,7 +19,7 @@ public sealed class VerdictFacts
                 ImmutableArray<bool> yes = [.. Enumerable.Range(0, weights.Length).Select(i => (votes >> i & 1) != 0)];
                 var division = new Division(needed, [.. weights], yes);
                 var model = new StructuralModel([
-                    .. yes.Select((y, i) => ($"V{i}", (Studies.Mechanism)(_ => y))),
+                    .. yes.Select((y, i) => ($"V{i}", (StructuralEquation)(_ => y))),
                     ("carried", v => Weight(v, weights) >= needed),
                 ]);
                 var cause = new ActualCause(model, weights.Length);

@@ -15,7 +15,7 @@ public sealed class AssertionBounds
     [InlineData(Compared.AtLeast, false, true, true)]
     [InlineData(Compared.AtMost, true, true, false)]
     [InlineData(Compared.MoreThan, false, false, true)]
-    public void A_number_is_compared_with_one_less_the_same_and_one_more(Compared compared, bool less, bool same, bool more)
+    internal void A_number_is_compared_with_one_less_the_same_and_one_more(Compared compared, bool less, bool same, bool more)
     {
         var count = new CountId(0);
         var (a, b) = (new CountId(0), new CountId(1));

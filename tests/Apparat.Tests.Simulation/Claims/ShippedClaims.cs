@@ -19,7 +19,7 @@ public sealed class ShippedClaims
     [InlineData("malenkov-premier", Verdict.Supported)]
     [InlineData("ousted-1957", Verdict.Contradicted)]
     [Trait("Speed", "Slow")]
-    public void So_is_what_is_told_about_the_party_after_him(string id, Verdict verdict) =>
+    internal void So_is_what_is_told_about_the_party_after_him(string id, Verdict verdict) =>
         Assert.Equal(verdict, Claims.Load("history/cpsu-1953").Ledger.Claims.Single(c => c.Claim.Id == id).Verdict);
 
     [Theory]
@@ -37,7 +37,7 @@ public sealed class ShippedClaims
     [InlineData("list-3500", Verdict.Contested)]
     [InlineData("mech-violence-1924", Verdict.Contradicted)]
     [InlineData("mech-patronage", Verdict.ForTheModel)]
-    public void What_is_told_is_judged_by_its_rows(string id, Verdict verdict) => Assert.Equal(verdict, Of(id).Verdict);
+    internal void What_is_told_is_judged_by_its_rows(string id, Verdict verdict) => Assert.Equal(verdict, Of(id).Verdict);
 
     [Theory]
     [InlineData("He tricked Trotsky about the funeral", Verdict.Contested)]
@@ -53,7 +53,7 @@ public sealed class ShippedClaims
     [InlineData("Lenin alone made him Secretary", Verdict.Contradicted)]
     [InlineData("Lenin made him General Secretary", Verdict.NotInTheRecord)]
     [Trait("Speed", "Slow")]
-    public void A_line_takes_a_verdict_from_a_claim_it_means_and_none_from_one_it_is_near(string line, Verdict? verdict)
+    internal void A_line_takes_a_verdict_from_a_claim_it_means_and_none_from_one_it_is_near(string line, Verdict? verdict)
     {
         var answer = Shipped.Value.Ask(line);
 

@@ -114,9 +114,8 @@ public sealed class OddScenarioFacts : AtTheConsole
             Title = "Many",
             Alt = "Many committees, each of which fills itself.",
         };
-        using var press = new ChartPress();
 
-        var drawn = press.Draw(map, ChartPress.Narrow, "m");
+        var drawn = ChartPress.Draw(map, ChartPress.Narrow, "m");
 
         Assert.DoesNotContain("undefined", drawn, StringComparison.Ordinal);
         Assert.Contains(">Z<", drawn, StringComparison.Ordinal);

@@ -24,11 +24,10 @@ public sealed class ChartFacts
     [MemberData(nameof(Kinds))]
     public void Each_is_a_picture_with_marks_title_and_description(string kind)
     {
-        using var press = new ChartPress();
         foreach (var width in new[] { ChartPress.Wide, ChartPress.Narrow })
         {
             var chart = Sample(kind);
-            var svg = XElement.Parse(press.Draw(chart, width, "c1"));
+            var svg = XElement.Parse(ChartPress.Draw(chart, width, "c1"));
 
             Assert.Equal("svg", svg.Name.LocalName);
             Assert.StartsWith($"0 0 {width} ", svg.Attribute("viewBox")!.Value, StringComparison.Ordinal);
@@ -54,37 +53,25 @@ public sealed class ChartFacts
     [Fact]
     public void A_chart_has_the_same_bytes_whatever_was_drawn_before_it()
     {
-        using var one = new ChartPress();
-        using var other = new ChartPress();
-        var alone = Charts.Select(c => Fresh(c)).ToArray();
-        var inOrder = Charts.Select(c => one.Draw(c, ChartPress.Wide, "x")).ToArray();
-        var backwards = Charts.Reverse().Select(c => other.Draw(c, ChartPress.Wide, "x")).Reverse().ToArray();
+        var inOrder = Charts.Select(c => ChartPress.Draw(c, ChartPress.Wide, "x")).ToArray();
+        var backwards = Charts.Reverse().Select(c => ChartPress.Draw(c, ChartPress.Wide, "x")).Reverse().ToArray();
 
-        Assert.Equal(alone, inOrder);
-        Assert.Equal(alone, backwards);
-
-        static string Fresh(Chart chart)
-        {
-            using var press = new ChartPress();
-            return press.Draw(chart, ChartPress.Wide, "x");
-        }
+        Assert.Equal(inOrder, backwards);
     }
 
     [Fact]
     public void A_picture_changes_when_a_number_does()
     {
-        using var press = new ChartPress();
         var chart = (IntervalDots)Sample(nameof(IntervalDots));
         var other = chart with { Rows = chart.Rows.SetItem(0, chart.Rows[1]) };
 
-        Assert.NotEqual(press.Draw(chart, ChartPress.Wide, "x"), press.Draw(other, ChartPress.Wide, "x"));
+        Assert.NotEqual(ChartPress.Draw(chart, ChartPress.Wide, "x"), ChartPress.Draw(other, ChartPress.Wide, "x"));
     }
 
     [Fact]
     public void A_figure_stands_alone_in_a_file()
     {
-        using var press = new ChartPress();
-        var svg = XDocument.Parse(press.Figure(Sample(nameof(Matrix)), "m"));
+        var svg = XDocument.Parse(ChartPress.Figure(Sample(nameof(Matrix)), "m"));
 
         Assert.Equal("720", svg.Root!.Attribute("width")!.Value);
         Assert.StartsWith("#", svg.Root.Attribute("color")!.Value, StringComparison.Ordinal);
@@ -93,9 +80,8 @@ public sealed class ChartFacts
     [Fact]
     public void A_dot_stands_at_its_value_on_the_scale_and_what_is_not_defined_has_none()
     {
-        using var press = new ChartPress();
         var chart = (IntervalDots)Sample(nameof(IntervalDots));
-        var shapes = XElement.Parse(press.Draw(chart, ChartPress.Wide, "x")).Descendants().ToLookup(e => e.Name.LocalName);
+        var shapes = XElement.Parse(ChartPress.Draw(chart, ChartPress.Wide, "x")).Descendants().ToLookup(e => e.Name.LocalName);
 
         Assert.Equal(shapes["text"].Single(t => t.Value == "60").Attribute("x")!.Value, shapes["circle"].First().Attribute("cx")!.Value);
         Assert.Equal(chart.Rows.Length - 1, shapes["circle"].Count());

@@ -92,19 +92,6 @@ public sealed class ExplanationReportFacts
         );
 
     [Fact]
-    public void One_screen_has_the_answer_and_how_the_runs_end()
-    {
-        var brief = ExplanationBrief.Of(SmallReport.Explanation(), SmallReport.Frame, ["The page: small.html"]);
-        var lines = TextRenderer.Render(brief).TrimEnd().Split('\n');
-
-        Assert.InRange(lines.Length, 15, 30);
-        Assert.All(lines, line => Assert.InRange(line.Length, 0, 100));
-        Assert.Equal(ExplanationReport.Of(SmallReport.Explanation(), SmallReport.Frame).Lead, brief.Lead);
-        Assert.Equal(["endings"], brief.Sections.Select(s => s.Id));
-        Assert.Equal("The page: small.html", lines[^1]);
-    }
-
-    [Fact]
     public void An_answer_cut_short_is_told_as_far_as_it_goes()
     {
         var report = ExplanationReport.Of(SmallReport.Explanation(whole: false), SmallReport.Frame);

@@ -91,7 +91,7 @@ public sealed class FullReportFacts
     private static Task<(Explanation Answer, Companions Beside)> Everything(
         IEnsembleRunner? runner = null,
         CancellationToken cancel = default
-    ) => Explain.Everything(Board, Name, [], 1, new ExplainSizes().For(Runs), CompanionSizes.For(Runs), runner, cancel: cancel);
+    ) => FullReport.Of(Board, Name, 1, new ExplainSizes().For(Runs), CompanionSizes.For(Runs), runner, cancel: cancel);
 
     /// <summary>Counts what is played, and may end the playing after a plan.</summary>
     private sealed class Counting : IEnsembleRunner

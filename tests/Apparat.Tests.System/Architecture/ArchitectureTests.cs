@@ -138,6 +138,31 @@ public sealed class ArchitectureTests
         );
 
     [Fact]
+    public void A_project_has_one_namespace_besides_those_of_the_manual_and_of_the_vocabulary()
+    {
+        string[] kept =
+        [
+            "Analysis",
+            "Model.Effects",
+            "Recounting.Seating",
+            "Reporting",
+            "Reviewing.Asking",
+            "Reviewing.Meetings",
+            "Simulation.Steering",
+            "Tallying",
+        ];
+        string[] others = ["Apparat", "Apparat.Vocabulary", .. kept.Select(name => $"Apparat.{name}")];
+        Assert.Empty(
+            from box in Boxes()
+            from type in box.GetTypes()
+            where type.Namespace?.StartsWith("Apparat", StringComparison.Ordinal) == true
+            where !box.GetName().Name!.StartsWith(type.Namespace!, StringComparison.Ordinal) && !others.Contains(type.Namespace)
+            where type.Namespace != "Apparat.Register"
+            select type.FullName
+        );
+    }
+
+    [Fact]
     public void No_name_says_nothing()
     {
         var types = Boxes()

@@ -64,14 +64,7 @@ public sealed class PagesInABrowser
             return SmallReport.Named(name);
         var scenario = ScenarioFile.Load(name);
         ImmutableArray<RecordedDivision> divisions = Responsible.FileOf(name) is { } file ? Responsible.Recorded(file) : [];
-        var (answer, beside) = await Explain.Everything(
-            scenario,
-            name,
-            divisions,
-            1,
-            new ExplainSizes().For(FewRuns),
-            CompanionSizes.For(FewRuns)
-        );
+        var (answer, beside) = await FullReport.Of(scenario, name, 1, new ExplainSizes().For(FewRuns), CompanionSizes.For(FewRuns));
         return ExplanationReport.Of(
             answer,
             new Frame(ProgramVersion.Line, $"apparat explain {name}", Explain.Provisions(scenario))

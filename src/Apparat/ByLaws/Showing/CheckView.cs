@@ -99,7 +99,7 @@ internal sealed record CheckView(
             ByLawReview.NoLegalAdvice,
             ProgramVersion.Line,
             clauses,
-            SettingsView.Of(draft, ClauseList.AddedByLaw(new(scenario, draft.ReviewSource, cancel))),
+            SettingsView.Of(draft, new(scenario, draft.ReviewSource, cancel)),
             ControlView.Of(review.Control),
             InterviewView.Of(draft, review, cancel)
         );

@@ -10,12 +10,12 @@ internal sealed record SettingsView(
     double? Turnout
 )
 {
-    public static SettingsView Of(ScenarioDraft draft, QuotedClause[] addedByLaw) =>
+    public static SettingsView Of(ScenarioDraft draft, ReviewContext rules) =>
         new(
             [new(ImportChoices.NoLaw, "None of these, or not sure"), .. Readers.Laws.All.Select(law => new LawView(law.Id, law.Name))],
             draft.Law ?? ImportChoices.NoLaw,
             draft.LawReason,
-            addedByLaw,
+            ClausesOfLaw(rules),
             [
                 .. from body in draft.Bodies
                 from fact in body.Facts
@@ -28,6 +28,14 @@ internal sealed record SettingsView(
                 .Select(body => (double?)draft.Scenario.PriorOf(body.Turnout!).Mean)
                 .FirstOrDefault()
         );
+
+    private static QuotedClause[] ClausesOfLaw(ReviewContext rules) =>
+        [
+            .. rules
+                .Charter.Rules.Where(rule => rule.Clause.DefaultOf is not null)
+                .SelectMany(rule => rules.Quote(rule.Name, default))
+                .Distinct(),
+        ];
 }
 
 internal sealed record LawView(string Id, string Name);

@@ -98,14 +98,6 @@ internal sealed record RunOutcomes(string[] Fates, int[] Support, DeedCount[] De
             ? Fate(won ? 1 : 0, Recorded(scenario, scenario.Question.Fall, contender) == true ? 1 : 0)
             : null;
 
-    public RunOutcomes Then(RunOutcomes next) =>
-        new(
-            [.. Fates, .. next.Fates],
-            [.. Support, .. next.Support],
-            [.. DeedCount.Sum([.. Deeds, .. next.Deeds])],
-            next.Supporters is null ? null : [.. Supporters ?? [], .. next.Supporters]
-        );
-
     /// <summary>Smaller, for a version that has no band in a chart and is no baseline.</summary>
     public RunOutcomes WithMediansOnly() =>
         Supporters is null ? this : this with { Supporters = [new SupporterShares(Supporters).Medians] };

@@ -5,7 +5,7 @@ namespace Apparat;
 /// <summary>How far one deed is responsible for the way a run ended.</summary>
 /// <param name="Result">The deed, and what became of it.</param>
 /// <param name="OthersToOmit">The fewest other deeds that must be left out before this one decides; null if no number tried is enough.</param>
-public sealed record DeedShare(DeedResult Result, int? OthersToOmit)
+internal sealed record DeedShare(DeedResult Result, int? OthersToOmit)
 {
     /// <summary>The degree of responsibility (Chockler and Halpern 2004).</summary>
     public double Degree => 1.0 / (1 + OthersToOmit) ?? 0;
@@ -15,10 +15,10 @@ public sealed record DeedShare(DeedResult Result, int? OthersToOmit)
 /// <param name="Deed">The other vote.</param>
 /// <param name="Vote">The same motion in that run; null if nobody moved it then.</param>
 /// <param name="Holds">Whether the outcome holds at the end of that run.</param>
-public sealed record OtherVote(Intervention Deed, TraceEntry? Vote, bool Holds);
+internal sealed record OtherVote(Intervention Deed, TraceEntry? Vote, bool Holds);
 
 /// <summary>Which single decisions made the difference in one run: it is played again with other deeds and the same random draws.</summary>
-public sealed class DeedResponsibility
+internal sealed class DeedResponsibility
 {
     /// <summary>Up to this many deeds, every combination is tried. Beyond it, each is only left out alone.</summary>
     public const int MostCombined = 8;
@@ -30,7 +30,6 @@ public sealed class DeedResponsibility
     /// <summary>Plays the run as it is.</summary>
     public DeedResponsibility(Scenario world, Statement said, ulong seed, int run)
     {
-        ArgumentNullException.ThrowIfNull(world);
         (_said, _run, _actual) = (said, new SteeredRun(world with { Deeds = [] }), Histories.Tell(world, seed, run));
         Holds = HoldsWith(world.Deeds);
     }

@@ -3,7 +3,7 @@ namespace Apparat;
 /// <summary>
 /// How many runs each additional analysis gets: fewer than under its own command, about 20,000 in all for the largest shipped scenario.
 /// </summary>
-public sealed record CompanionSizes
+internal sealed record CompanionSizes
 {
     // With fewer runs a score or an interval is not defined.
     private const int Least = 4;

@@ -19,7 +19,7 @@ public static class Explain
             );
 
     /// <summary>A store of ensembles for the built-in vocabulary.</summary>
-    public static EnsembleStore Store(string folder) => new(folder, Words.Assemblies);
+    internal static EnsembleStore Store(string folder) => new(folder, Words.Assemblies);
 
     /// <summary>The provisions of a scenario in words, under the names by which they are struck.</summary>
     public static ImmutableDictionary<string, string> Provisions(Scenario scenario) =>
@@ -54,50 +54,6 @@ public static class Explain
     ) =>
         await Answer(Study(scenario, fit, seed, sizes), new EnsembleSet(), runner ?? new LocalRunner(), progress, cancel)
             .ConfigureAwait(false);
-
-    /// <summary>Answers the question of a scenario with all that a full report has beside it, on the same runs as far as they go.</summary>
-    /// <param name="scenario">It must ask a question.</param>
-    /// <param name="accounts">The scenario whose rival accounts are compared, as <see cref="ScenarioFile.Find"/> takes it; null for none.</param>
-    /// <param name="divisions">Not used: the turning points are those of a simulated run.</param>
-    /// <param name="seed">Seed of all chance.</param>
-    /// <param name="sizes">How many runs each part of the explanation gets.</param>
-    /// <param name="more">How many runs the rest gets.</param>
-    /// <param name="runner">Runs the simulations; null for the threads of this machine.</param>
-    /// <param name="progress">Told how far the runs have come.</param>
-    /// <param name="cancel">When cancelled, what is finished is answered from, and the answers say so.</param>
-    /// <exception cref="ArgumentException">The scenario has no question, or its accounts cannot be compared.</exception>
-    public static Task<(Explanation Answer, Companions Beside)> Everything(
-        Scenario scenario,
-        string? accounts,
-        IReadOnlyList<RecordedDivision> divisions,
-        ulong seed,
-        ExplainSizes sizes,
-        CompanionSizes more,
-        IEnsembleRunner? runner = null,
-        IProgress<EnsembleProgress>? progress = null,
-        CancellationToken cancel = default
-    ) => Everything(scenario, fit: null, accounts, divisions, seed, sizes, more, runner, progress, cancel);
-
-    /// <summary>The explanation and its additional analyses, with a fit to the record; null for none.</summary>
-    public static async Task<(Explanation Answer, Companions Beside)> Everything(
-        Scenario scenario,
-        FitResult? fit,
-        string? accounts,
-        IReadOnlyList<RecordedDivision> divisions,
-        ulong seed,
-        ExplainSizes sizes,
-        CompanionSizes more,
-        IEnsembleRunner? runner = null,
-        IProgress<EnsembleProgress>? progress = null,
-        CancellationToken cancel = default
-    )
-    {
-        runner ??= new LocalRunner();
-        var additional = new AdditionalAnalyses(fit?.Best(scenario) ?? scenario, accounts, seed, sizes, more);
-        var set = new EnsembleSet();
-        var answer = await Answer(Study(scenario, fit, seed, sizes), set, runner, progress, cancel).ConfigureAwait(false);
-        return (answer, await additional.Answer(set, runner, progress, cancel).ConfigureAwait(false));
-    }
 
     /// <summary>The whole answer, as the command line and the site give it.</summary>
     /// <param name="request">What is asked.</param>

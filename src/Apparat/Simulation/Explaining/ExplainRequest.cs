@@ -57,6 +57,9 @@ internal sealed record ExplainRequest(string Name)
     /// <summary>False leaves out the runs that only the page shows.</summary>
     public bool NeedsPage { get; init; } = true;
 
+    /// <summary>Whether the page is part of the site, where links stand in place of commands.</summary>
+    public bool IsOnSite { get; init; }
+
     public bool NeedsStudy => Depth > ExplainDepth.Answer || IsExact;
 
     /// <summary>The options that change the scenario.</summary>
@@ -72,6 +75,8 @@ internal sealed record ExplainRequest(string Name)
     public string CommandFor(int runs)
     {
         var words = new List<string> { $"apparat explain {Name}" };
+        if (IsOnSite)
+            return words[0];
         if (Depth == ExplainDepth.Everything)
             words.Add("--everything");
         if (IsExact)

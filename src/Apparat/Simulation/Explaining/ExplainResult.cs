@@ -19,5 +19,7 @@ internal sealed record ExplainResult(Scenario Scenario, CaseAnswer Answer, Simul
     /// <summary>The opening and the tables.</summary>
     public Report Report { get; init; } = new("", [], [], []);
 
-    public AnswerPage Page(bool isOnSite) => Answer.Page(Results, Report, isOnSite);
+    public bool IsOnSite { get; init; }
+
+    public AnswerPage Page() => Answer.Page(Results, Report, IsOnSite);
 }

@@ -34,7 +34,7 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
             Command = request.CommandFor(runs),
             Provisions = Explain.Provisions(scenario),
             Divisions = [.. RecordedDivisions()],
-            Named = _name == ScenarioFile.StandardInput ? "" : _name,
+            Named = request.IsOnSite || _name == ScenarioFile.StandardInput ? "" : _name,
         };
 
         var result = request.SavedResults switch
@@ -46,7 +46,7 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
             SavedResultsUse.Renew => await Renew(scenario, answer, saved.Fit, runs, frame),
             _ => await SimulateAfresh(scenario, answer, saved, runs, frame),
         };
-        return result with { Report = answer.Report(result.Results, result.Frame, request.NeedsStudy) };
+        return result with { Report = answer.Report(result.Results, result.Frame, request.NeedsStudy), IsOnSite = request.IsOnSite };
     }
 
     private (ReadResult Read, Scenario Changed) Load()

@@ -8,7 +8,7 @@ namespace Apparat;
 /// <param name="ResultsVersion">The <see cref="ProgramVersion.Results"/> that made it.</param>
 /// <param name="Basis">A hash of what it was fitted to.</param>
 /// <param name="Fit">The fit.</param>
-public sealed record FitFile(string Schema, string Command, int ResultsVersion, string Basis, FitResult Fit)
+internal sealed record FitFile(string Schema, string Command, int ResultsVersion, string Basis, FitResult Fit)
 {
     private const string Format = "apparat/fit/1";
     private const int ProbeRuns = 12;

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace Apparat;
 
 /// <summary>Reads a table of simulations to fit.</summary>
-public static class SimulationFile
+internal static class SimulationFile
 {
     /// <summary>Reads a table. Every column that is not named here is a parameter.</summary>
     /// <param name="path">A CSV file.</param>

@@ -3,7 +3,7 @@ namespace Apparat;
 /// <summary>A result folder that cannot be written, read or joined, with what to do instead.</summary>
 /// <param name="message">What is wrong and what to do.</param>
 /// <param name="damaged">True if a file in it is bad; false if what was asked for cannot be done.</param>
-public sealed class ResultException(string message, bool damaged = false) : Exception(message)
+internal sealed class ResultException(string message, bool damaged = false) : Exception(message)
 {
     /// <summary>True if a file in it is bad; false if what was asked for cannot be done.</summary>
     public bool Damaged { get; } = damaged;
@@ -13,7 +13,7 @@ public sealed class ResultException(string message, bool damaged = false) : Exce
 /// <param name="summary">What came of it.</param>
 /// <param name="folder">Where the results should have gone.</param>
 /// <param name="why">What stood in the way.</param>
-public sealed class ResultsLostException(RunSummary summary, string folder, Exception why)
+internal sealed class ResultsLostException(RunSummary summary, string folder, Exception why)
     : IOException($"{folder} could not be written: {WholeFile.Reason(why)}", why)
 {
     /// <summary>What came of it.</summary>

@@ -11,11 +11,8 @@ public sealed record OfferedWhatIf(string Group, string Question);
 public static class WhatIf
 {
     /// <summary>Whether a text is worded as a question, and not as a change.</summary>
-    public static bool IsQuestion(string text)
-    {
-        ArgumentNullException.ThrowIfNull(text);
-        return QuestionGist.WordsOf(text) is ["what" or "wat", "if" or "would", ..] or ["would", ..] || text.TrimEnd().EndsWith('?');
-    }
+    internal static bool IsQuestion(string text) =>
+        QuestionGist.WordsOf(text) is ["what" or "wat", "if" or "would", ..] or ["would", ..] || text.TrimEnd().EndsWith('?');
 
     /// <summary>Reads a question such as "What if Ada and Basil had teamed up?", or a change.</summary>
     public static WhatIfReading Read(Scenario scenario, string typed)

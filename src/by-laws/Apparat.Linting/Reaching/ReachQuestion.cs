@@ -4,7 +4,7 @@ namespace Apparat.Linting;
 /// <param name="Who">Who is to hold them; <see cref="PersonId.None"/> stands for a newcomer, who holds nothing yet.</param>
 /// <param name="Organ">The office or the body.</param>
 /// <param name="Seats">How many of them must sit there at once, at least 1.</param>
-public sealed record ReachQuestion(ImmutableArray<PersonId> Who, OrganId Organ, int Seats = 1)
+internal sealed record ReachQuestion(ImmutableArray<PersonId> Who, OrganId Organ, int Seats = 1)
 {
     /// <summary>Who acts and steps aside willingly, besides those asked about; null for everybody (the worst case).</summary>
     public ImmutableArray<PersonId>? Willing { get; init; }
@@ -26,7 +26,7 @@ public sealed record ReachQuestion(ImmutableArray<PersonId> Who, OrganId Organ, 
 }
 
 /// <summary>What is known about a <see cref="ReachQuestion"/>.</summary>
-public enum ReachVerdict
+internal enum ReachVerdict
 {
     /// <summary>There is a way, and it is shown.</summary>
     Yes,
@@ -39,7 +39,7 @@ public enum ReachVerdict
 }
 
 /// <summary>What one act does.</summary>
-public enum ReachAct
+internal enum ReachAct
 {
     /// <summary>A body votes somebody into a seat.</summary>
     Elects,
@@ -64,7 +64,7 @@ public enum ReachAct
 }
 
 /// <summary>How the previous holder left a seat.</summary>
-public enum MadeRoom
+internal enum MadeRoom
 {
     /// <summary>The seat was empty.</summary>
     Empty,
@@ -89,7 +89,7 @@ public enum MadeRoom
 /// <param name="Needs">What the person must hold or have held for it, with the provision that says so.</param>
 /// <param name="GivesUp">Seats given up by it, since they may not be held together.</param>
 /// <param name="NotBefore">The first day on which the person has the standing it needs; null if no day is known or needed.</param>
-public sealed record ReachStep(
+internal sealed record ReachStep(
     ReachAct Act,
     string? By,
     string Person,
@@ -119,21 +119,21 @@ public sealed record ReachStep(
 /// <param name="Organ">The organ that cannot be entered.</param>
 /// <param name="Clause">The clause that would let somebody in; null if no clause does.</param>
 /// <param name="Why">What stands in the way.</param>
-public sealed record ClosedWay(int Depth, string Organ, Evidence? Clause, string Why);
+internal sealed record ClosedWay(int Depth, string Organ, Evidence? Clause, string Why);
 
 /// <summary>Clauses that, taken away together, make it impossible.</summary>
 /// <param name="Clauses">The clauses.</param>
 /// <param name="ClosesToAll">True if after that nobody who does not sit there already can come to.</param>
-public sealed record ReachCut(ImmutableArray<Evidence> Clauses, bool ClosesToAll);
+internal sealed record ReachCut(ImmutableArray<Evidence> Clauses, bool ClosesToAll);
 
 /// <summary>How many steps one person needs.</summary>
 /// <param name="Person">Who; "a newcomer" stands for everybody who holds nothing.</param>
 /// <param name="Verdict">Whether there is a way.</param>
 /// <param name="Acts">How many acts it takes; null if there is no way or it is not settled.</param>
-public sealed record ReachDistance(string Person, ReachVerdict Verdict, int? Acts);
+internal sealed record ReachDistance(string Person, ReachVerdict Verdict, int? Acts);
 
 /// <summary>The answer to a <see cref="ReachQuestion"/>: a route, or why there is none.</summary>
-public sealed record ReachAnswer
+internal sealed record ReachAnswer
 {
     /// <summary>What was asked.</summary>
     public required ReachQuestion Question { get; init; }

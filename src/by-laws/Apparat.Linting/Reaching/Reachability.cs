@@ -6,7 +6,7 @@ namespace Apparat.Linting;
 /// looked at first; the joint search decides only where an organ that must act can come to stand empty. The general problem is PSPACE-hard,
 /// so a search that grows beyond its bound says that it is not settled.
 /// </summary>
-public sealed class Reachability
+internal sealed class Reachability
 {
     private const int MostCut = 4;
     private const int MostTried = 400;
@@ -33,9 +33,6 @@ public sealed class Reachability
         CancellationToken cancel = default
     )
     {
-        ArgumentNullException.ThrowIfNull(context);
-        ArgumentNullException.ThrowIfNull(cast);
-        ArgumentNullException.ThrowIfNull(question);
         Refuse(context.Charter, question);
         var search = new Reachability(context, cast, cancel);
         var found = search.Find(question);
@@ -56,8 +53,6 @@ public sealed class Reachability
         CancellationToken cancel = default
     )
     {
-        ArgumentNullException.ThrowIfNull(cast);
-        ArgumentNullException.ThrowIfNull(question);
         return
         [
             .. Everyone(cast)
@@ -77,11 +72,7 @@ public sealed class Reachability
     }
 
     /// <summary>Everybody who can be asked about: the named, and a newcomer.</summary>
-    public static ImmutableArray<PersonId> Everyone(Cast cast)
-    {
-        ArgumentNullException.ThrowIfNull(cast);
-        return [.. cast.People.Select(p => p.Id), PersonId.None];
-    }
+    public static ImmutableArray<PersonId> Everyone(Cast cast) => [.. cast.People.Select(p => p.Id), PersonId.None];
 
     private static void Refuse(Charter charter, ReachQuestion question)
     {

@@ -15,7 +15,7 @@ namespace Apparat.Linting;
 /// <param name="Ruling">Who is left; null if there are too many members, or all are alike.</param>
 /// <param name="AnyOf">If all members have the same power, how many of them are left; null otherwise.</param>
 /// <param name="Alpha">The part of all power that must be exceeded to expel.</param>
-public sealed record CoalitionFindings(
+internal sealed record CoalitionFindings(
     VotingGame Game,
     SimpleGame Simple,
     BoundaryCoalitions? Boundary,
@@ -29,7 +29,7 @@ public sealed record CoalitionFindings(
 );
 
 /// <summary>Coalitions for readers: which just win, whether majorities run in circles, who is left when members expel one another.</summary>
-public static class CoalitionReport
+internal static class CoalitionReport
 {
     /// <summary>The version of the JSON form.</summary>
     public const string Schema = "apparat/coalitions/1";
@@ -42,7 +42,6 @@ public static class CoalitionReport
     /// <param name="listed">The most coalitions listed of each kind.</param>
     public static Report Of(CoalitionFindings findings, int listed)
     {
-        ArgumentNullException.ThrowIfNull(findings);
         var game = findings.Game;
         return new(
             game.Name,
@@ -55,7 +54,6 @@ public static class CoalitionReport
     /// <summary>The same for machines.</summary>
     public static JsonObject ToJson(CoalitionFindings findings, int listed)
     {
-        ArgumentNullException.ThrowIfNull(findings);
         var (game, simple, ruling) = (findings.Game, findings.Simple, findings.Ruling);
         return new()
         {

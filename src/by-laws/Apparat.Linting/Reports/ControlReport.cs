@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace Apparat.Linting;
 
 /// <summary>Who controls whom for readers: directly, through others, at which thresholds, and in which circles. Also as JSON.</summary>
-public static class ControlReport
+internal static class ControlReport
 {
     // Nobody reads a longer table.
     private const int MostRows = 1_000;
@@ -18,7 +18,6 @@ public static class ControlReport
     /// <param name="threshold">The part of the votes that must be exceeded.</param>
     public static Report Of(string name, ControlRelation relation, Fraction threshold)
     {
-        ArgumentNullException.ThrowIfNull(relation);
         var holdings = relation.Holdings;
         var at = relation.All.Where(c => c.By != c.Body && c.At(threshold)).ToList();
         var masters = holdings.Bodies.Where(b => relation.IsItsOwnMaster(b, threshold)).ToList();
@@ -104,7 +103,6 @@ public static class ControlReport
     /// <summary>The same for machines; parts of votes are fractions as text and numbers beside them.</summary>
     public static JsonObject ToJson(ControlRelation relation, Fraction threshold)
     {
-        ArgumentNullException.ThrowIfNull(relation);
         var holdings = relation.Holdings;
         return new()
         {

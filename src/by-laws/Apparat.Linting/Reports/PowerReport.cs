@@ -9,7 +9,7 @@ namespace Apparat.Linting;
 /// <param name="Yes">Those probabilities, one for each entry of the game.</param>
 /// <param name="Interactions">Pairs of entries and how they interact, the strongest first; empty if not asked for.</param>
 /// <param name="Clauses">For a body of a charter, the clauses under which it decides so.</param>
-public sealed record PowerFindings(
+internal sealed record PowerFindings(
     PowerAnswer Power,
     ImmutableArray<(UnionIndex Index, ImmutableArray<Fraction> Values)> Factions,
     BehaviouralPower? Behaviour,
@@ -19,7 +19,7 @@ public sealed record PowerFindings(
 );
 
 /// <summary>Voting power for readers: who can do what, how to read each number, how it was found. Also as JSON and as CSV.</summary>
-public static class PowerReport
+internal static class PowerReport
 {
     /// <summary>The version of the JSON form.</summary>
     public const string Schema = "apparat/power/1";
@@ -40,7 +40,6 @@ public static class PowerReport
     /// <param name="exact">Whether values are shown as fractions where they are short.</param>
     public static Report Of(PowerFindings findings, IReadOnlyCollection<string> indices, bool exact)
     {
-        ArgumentNullException.ThrowIfNull(findings);
         var answer = findings.Power;
         var game = answer.Game;
         IndexValues[] shown = [.. answer.Indices.Where(i => (indices.Count == 0 ? Ordinary : indices).Contains(i.Index.Id))];
@@ -91,7 +90,6 @@ public static class PowerReport
     /// <summary>The same for machines.</summary>
     public static JsonObject ToJson(PowerFindings findings)
     {
-        ArgumentNullException.ThrowIfNull(findings);
         var (answer, game) = (findings.Power, findings.Power.Game);
         var players = new List<JsonNode?>();
         for (var i = 0; i < game.Players.Length; i++)
@@ -158,7 +156,6 @@ public static class PowerReport
     /// <summary>The same as a flat table: a row for each entry of players, a column for each index, with bounds where they are not exact.</summary>
     public static string ToCsv(PowerFindings findings)
     {
-        ArgumentNullException.ThrowIfNull(findings);
         var (answer, game) = (findings.Power, findings.Power.Game);
         var columns = new List<(string Heading, Func<int, string> Cell)>
         {

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace Apparat.Linting;
 
 /// <summary>A way into an office for readers: who does what under which clause, or why there is no way, and what would close it. Also as JSON.</summary>
-public static class ReachReport
+internal static class ReachReport
 {
     /// <summary>The version of the JSON form.</summary>
     public const string Schema = "apparat/reach/1";
@@ -16,7 +16,6 @@ public static class ReachReport
     /// <param name="from">The first day of the scenario; waiting periods that end before it are not mentioned.</param>
     public static Report Of(ReachAnswer answer, DateOnly from)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         var sections = ImmutableArray.CreateBuilder<Section>();
         if (!answer.Steps.IsEmpty)
             sections.Add(new("way", "The route", [.. answer.Steps.Select((s, i) => new Paragraph(Invariant($"{i + 1}. {Say(s, from)}")))]));
@@ -31,10 +30,8 @@ public static class ReachReport
     }
 
     /// <summary>The same for machines.</summary>
-    public static JsonObject ToJson(ReachAnswer answer)
-    {
-        ArgumentNullException.ThrowIfNull(answer);
-        return new()
+    public static JsonObject ToJson(ReachAnswer answer) =>
+        new()
         {
             ["schema"] = Schema,
             ["who"] = JsonArrays.Of(answer.Who),
@@ -87,7 +84,6 @@ public static class ReachReport
                 }),
             ]),
         };
-    }
 
     private static JsonNode Step(ReachStep step) =>
         new JsonObject

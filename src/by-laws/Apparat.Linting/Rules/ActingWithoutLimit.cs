@@ -1,24 +1,19 @@
 namespace Apparat.Linting;
 
 /// <summary>A person appointed to a vacancy stays for the whole term, because no clause ends the appointment earlier.</summary>
-public sealed class ActingWithoutLimit : LintRule
+internal sealed class ActingWithoutLimit : LintRule
 {
     // For how many months acting officers usually may serve: 210 days in the United States, 5 U.S.C. 3346.
     private const int Usual = 7;
 
-    /// <inheritdoc/>
     public override string Id => "TEN003";
 
-    /// <inheritdoc/>
     public override string Title => "temporary appointments without a time limit";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Tenure;
 
-    /// <inheritdoc/>
     public override string Source => "O'Connell 2020, \"Actings\"";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter) =>
         from casual in charter.Casual
         where !casual.Rule.Tails.Any(t => t.Ends is not null)

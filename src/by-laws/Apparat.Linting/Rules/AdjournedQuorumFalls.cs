@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>By making the first meeting fail, a group gets a second one where a handful of people can decide.</summary>
-public sealed class AdjournedQuorumFalls : LintRule
+internal sealed class AdjournedQuorumFalls : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "MTG003";
 
-    /// <inheritdoc/>
     public override string Title => "a meeting called again needs fewer people";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Meetings;
 
-    /// <inheritdoc/>
     public override string Source => "By-laws of a Scottish statutory board, reconvened quorum";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, norm) in charter.Norms<QuorumNorm>().Where(q => q.Norm.Adjourned))

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Those who are elected decide who may elect them.</summary>
-public sealed class AdmitsItsOwnElectors : LintRule
+internal sealed class AdmitsItsOwnElectors : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP008";
 
-    /// <inheritdoc/>
     public override string Title => "a body decides who can vote for it";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "NSW model constitution for associations: the committee decides applications";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>What the agenda setter does not put forward cannot be decided.</summary>
-public sealed class AgendaMonopoly : LintRule
+internal sealed class AgendaMonopoly : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "INF003";
 
-    /// <inheritdoc/>
     public override string Title => "one office alone sets the agenda";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Information;
 
-    /// <inheritdoc/>
     public override string Source => "Romer and Rosenthal 1978, \"agenda control\"";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var agenda in charter.Graph.Edges.Where(e => e.Hold == Hold.Agenda).GroupBy(e => e.Held))

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>A body can change the rules alone, so it can lift any limit that they put on it.</summary>
-public sealed class AmendedByThoseItBinds : LintRule
+internal sealed class AmendedByThoseItBinds : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP007";
 
-    /// <inheritdoc/>
     public override string Title => "a body can change the rules that limit it";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "Elster 2000, \"Ulysses Unbound\": constitutions that bind their makers";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, norm) in charter.Norms<AmendmentNorm>())

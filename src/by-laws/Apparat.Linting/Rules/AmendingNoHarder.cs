@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>The majority that wins one election can also change the rules of the next.</summary>
-public sealed class AmendingNoHarder : LintRule
+internal sealed class AmendingNoHarder : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP012";
 
-    /// <inheritdoc/>
     public override string Title => "changing the rules is as easy as winning an election";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "Elster 2000, \"Ulysses Unbound\": constitutions that bind their makers";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, rule, norm) in charter.Norms<AmendmentNorm>())

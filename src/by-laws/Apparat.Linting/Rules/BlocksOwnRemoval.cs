@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>A removal needs every vote of a body, and the person concerned has one of them.</summary>
-public sealed class BlocksOwnRemoval : LintRule
+internal sealed class BlocksOwnRemoval : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "TEN005";
 
-    /// <inheritdoc/>
     public override string Title => "people can block their own removal";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Tenure;
 
-    /// <inheritdoc/>
     public override string Source => "Robert's Rules of Order, section 45, voting on a question of direct personal interest";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter) =>
         from removal in charter.Graph.Edges.Where(e => e.Hold is Hold.Remove or Hold.Expel && e.From == e.To).DistinctBy(e => e.Provision)
         let rule = charter.Graph.Index[removal.Provision].Head

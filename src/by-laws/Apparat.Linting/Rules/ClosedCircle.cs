@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Bodies that choose one another in a circle: the circular flow of power.</summary>
-public sealed class ClosedCircle : LintRule
+internal sealed class ClosedCircle : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP002";
 
-    /// <inheritdoc/>
     public override string Title => "bodies that choose one another (selection loop)";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "Daniels 1960, \"circular flow of power\"";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var group in charter.Groups())

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>The votes are counted by the people up for election, or by tellers they chose.</summary>
-public sealed class CountsOwnVotes : LintRule
+internal sealed class CountsOwnVotes : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "BAL002";
 
-    /// <inheritdoc/>
     public override string Title => "candidates count their own votes";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Ballots;
 
-    /// <inheritdoc/>
     public override string Source => "Robert's Rules of Order, section 45, tellers";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, norm) in charter.Norms<CountNorm>())

@@ -1,22 +1,17 @@
 namespace Apparat.Linting;
 
 /// <summary>Part of a board can sign a decision that the others never get to discuss.</summary>
-public sealed class DecidesWithoutMinority : LintRule
+internal sealed class DecidesWithoutMinority : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "MTG008";
 
-    /// <inheritdoc/>
     public override string Title => "a majority can decide in writing without the others";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Meetings;
 
-    /// <inheritdoc/>
     public override string Source =>
         "Delaware General Corporation Law, section 141(f): a board acts without a meeting only if all its members consent";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter) =>
         from written in charter.Norms<WrittenConsentNorm>()
         let body = written.Norm.Body

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Something must be done, but if it is not done nobody else may.</summary>
-public sealed class DutyWithoutDefault : LintRule
+internal sealed class DutyWithoutDefault : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "MTG006";
 
-    /// <inheritdoc/>
     public override string Title => "nobody can act if a duty is ignored";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Meetings;
 
-    /// <inheritdoc/>
     public override string Source => "UK Companies Act 2006, s. 305: members call it if the directors do not";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, norm) in charter.Norms<CallNorm>().Where(c => c.Norm.Duty))

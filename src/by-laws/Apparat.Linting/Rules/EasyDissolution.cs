@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>A body can end the organisation over the heads of its members, or with fewer votes than it takes to change one rule.</summary>
-public sealed class EasyDissolution : LintRule
+internal sealed class EasyDissolution : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP015";
 
-    /// <inheritdoc/>
     public override string Title => "the organisation is too easy to dissolve";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "German Civil Code, section 41: the members dissolve an association, by three quarters of the votes";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, rule, norm) in charter.Norms<DissolutionNorm>())

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>No term is set, and nobody but the holders themselves can end one.</summary>
-public sealed class EndlessTerm : LintRule
+internal sealed class EndlessTerm : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "TEN002";
 
-    /// <inheritdoc/>
     public override string Title => "a term never ends";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Tenure;
 
-    /// <inheritdoc/>
     public override string Source => "Brutus XV, 1788, on judges whom no power can control";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var organ in charter.FilledOrgans.Where(o => !charter.HasTerm(o)))

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Terms are staggered so that no one meeting can change the majority; adding seats changes it at once.</summary>
-public sealed class EnlargementDefeatsStaggering : LintRule
+internal sealed class EnlargementDefeatsStaggering : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP010";
 
-    /// <inheritdoc/>
     public override string Title => "added seats can get around staggered terms";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "Airgas v. Air Products 2010-11, on classified boards";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (staggered, _, rotation) in charter.Norms<RotationNorm>())

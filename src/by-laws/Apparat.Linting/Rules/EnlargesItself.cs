@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>A majority that is about to be lost can be kept by adding seats.</summary>
-public sealed class EnlargesItself : LintRule
+internal sealed class EnlargesItself : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP005";
 
-    /// <inheritdoc/>
     public override string Title => "a body can add seats to itself";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "Judicial Procedures Reform Bill of 1937, \"court-packing\"";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, rule) in charter.Rules)

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>The only office with the files on some people also appoints, nominates or dismisses them.</summary>
-public sealed class FilesMonopoly : LintRule
+internal sealed class FilesMonopoly : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "INF001";
 
-    /// <inheritdoc/>
     public override string Title => "one office alone has the files on people it helps to choose";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Information;
 
-    /// <inheritdoc/>
     public override string Source => "Weber 1922, official secrets; Daniels 1960";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var alone = charter

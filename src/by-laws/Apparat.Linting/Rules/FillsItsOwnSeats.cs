@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>A body, with the offices that head it, chooses its own successors.</summary>
-public sealed class FillsItsOwnSeats : LintRule
+internal sealed class FillsItsOwnSeats : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP001";
 
-    /// <inheritdoc/>
     public override string Title => "a body fills its own seats";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "Michels 1911, co-optation";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var node in charter.Graph.Nodes)

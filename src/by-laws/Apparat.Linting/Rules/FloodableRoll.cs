@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>New members may vote at once, so a group from outside can join and carry the next election.</summary>
-public sealed class FloodableRoll : LintRule
+internal sealed class FloodableRoll : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP009";
 
-    /// <inheritdoc/>
     public override string Title => "new members can join just to win a vote";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "Labour Party leadership election 2016, freeze date";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var waiting = charter.Norms<WaitingNorm>().Select(n => charter.Graph.WhoMeets(n.Norm.Members)).ToHashSet();

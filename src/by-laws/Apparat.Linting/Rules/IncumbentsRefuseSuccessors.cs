@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Elected people take their seats only if the sitting members agree.</summary>
-public sealed class IncumbentsRefuseSuccessors : LintRule
+internal sealed class IncumbentsRefuseSuccessors : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP014";
 
-    /// <inheritdoc/>
     public override string Title => "members can refuse the people chosen to replace them";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "Powell v. McCormack 1969: a house may not refuse members who were duly elected";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var consents in charter.Graph.Edges.Where(e => e.Hold == Hold.Confirm).GroupBy(e => (e.Provision, e.Holder, e.Held)))

@@ -1,24 +1,18 @@
 namespace Apparat.Linting;
 
 /// <summary>One employer, family or region can win every seat that members elect.</summary>
-public sealed class NoAffiliationCap : LintRule
+internal sealed class NoAffiliationCap : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "GAP006";
 
-    /// <inheritdoc/>
     public override string Title => "people from one employer or region can take every seat";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Silence;
 
-    /// <inheritdoc/>
     public override Severity Severity => Severity.Note;
 
-    /// <inheritdoc/>
     public override string Source => "GNOME Foundation by-laws, affiliation cap";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, rule) in charter.Rules)

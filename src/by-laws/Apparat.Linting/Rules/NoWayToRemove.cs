@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Holders stay until their term ends, whatever they do.</summary>
-public sealed class NoWayToRemove : LintRule
+internal sealed class NoWayToRemove : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "TEN001";
 
-    /// <inheritdoc/>
     public override string Title => "nobody can remove the holder";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Tenure;
 
-    /// <inheritdoc/>
     public override string Source => "Ferejohn 1986, \"electoral control\"";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var organ in charter.FilledOrgans.Where(o => charter.HasTerm(o) && !charter.RemoversOf(o).Any()))

@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>A meeting may remove somebody, and only those it would remove, or nobody at all, can bring it together.</summary>
-public sealed class NobodyCallsTheMeeting : LintRule
+internal sealed class NobodyCallsTheMeeting : LintRule
 {
     // A meeting that comes round within half a year need not be called.
     internal const int SoonEnough = 6;
@@ -9,19 +9,14 @@ public sealed class NobodyCallsTheMeeting : LintRule
     // About a dozen people can agree to meet without a rule: Robert's Rules of Order, section 49, small boards.
     private const int SmallGroup = 12;
 
-    /// <inheritdoc/>
     public override string Id => "MTG007";
 
-    /// <inheritdoc/>
     public override string Title => "nobody can call the meeting that could remove people";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Meetings;
 
-    /// <inheritdoc/>
     public override string Source => "UK Companies Act 2006, s. 303: members may require a meeting";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var removals = charter

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>A clause gives work to an organ, but none says who sits in it.</summary>
-public sealed class NobodyFills : LintRule
+internal sealed class NobodyFills : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "GAP001";
 
-    /// <inheritdoc/>
     public override string Title => "no clause says who fills a body or office";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Silence;
 
-    /// <inheritdoc/>
     public override string Source => "Fuller 1964, laws that cannot be complied with";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var filled = charter.Filled.ToHashSet();

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Nominations close before members need to be told that there is an election.</summary>
-public sealed class NoticeTooShort : LintRule
+internal sealed class NoticeTooShort : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "BAL003";
 
-    /// <inheritdoc/>
     public override string Title => "an election is announced after nominations close";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Ballots;
 
-    /// <inheritdoc/>
     public override string Source => "Robert's Rules of Order, section 46, nominations";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, rule, norm) in charter.Norms<NominationNorm>())

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Only those whom one organ names can be elected: voters may refuse, but cannot name anybody else.</summary>
-public sealed class OneRouteToTheBallot : LintRule
+internal sealed class OneRouteToTheBallot : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "BAL001";
 
-    /// <inheritdoc/>
     public override string Title => "one office or body chooses all candidates";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Ballots;
 
-    /// <inheritdoc/>
     public override string Source => "By-laws of IIBA and ACLU of Minnesota, nomination by petition";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var nominations = charter.Norms<NominationNorm>().ToLookup(n => n.Norm.To);

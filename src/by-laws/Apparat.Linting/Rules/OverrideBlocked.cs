@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>The holder of a veto can also stop the vote that would override it.</summary>
-public sealed class OverrideBlocked : LintRule
+internal sealed class OverrideBlocked : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP011";
 
-    /// <inheritdoc/>
     public override string Title => "a body can block the override of its own veto";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "US Constitution, art. I s. 7, where the overridden has no vote";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var vetoes = charter.Norms<VetoNorm>().Where(v => !v.Norm.Overrides).ToList();

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>A body that may remove, expel or confirm people is chosen by those same people.</summary>
-public sealed class OverseerChosenByOverseen : LintRule
+internal sealed class OverseerChosenByOverseen : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP003";
 
-    /// <inheritdoc/>
     public override string Title => "a body chooses the people who oversee it";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "Fama and Jensen 1983, \"separation of decision and control\"";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var pairs = charter

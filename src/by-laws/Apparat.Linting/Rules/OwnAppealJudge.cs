@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>An appeal goes back to those who decided, or to people they chose.</summary>
-public sealed class OwnAppealJudge : LintRule
+internal sealed class OwnAppealJudge : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "TEN004";
 
-    /// <inheritdoc/>
     public override string Title => "the people who decided also hear the appeal";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Tenure;
 
-    /// <inheritdoc/>
     public override string Source => "Dr Bonham's Case 1610: nobody may judge in their own cause";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, norm) in charter.Norms<AppealNorm>())

@@ -1,23 +1,18 @@
 namespace Apparat.Linting;
 
 /// <summary>A body whose votes come back to it through those it controls: nobody outside can outvote it.</summary>
-public sealed class OwnMaster : LintRule
+internal sealed class OwnMaster : LintRule
 {
     private static readonly Fraction Half = new(1, 2);
 
-    /// <inheritdoc/>
     public override string Id => "CAP013";
 
-    /// <inheritdoc/>
     public override string Title => "a body controls itself through votes it holds";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "Bebchuk, Kraakman and Triantis 2000, cross-ownership";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var held = charter.Norms<HoldingNorm>().ToList();

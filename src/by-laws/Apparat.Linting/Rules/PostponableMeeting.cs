@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Only those whom the meeting could replace call it, and nothing says by when.</summary>
-public sealed class PostponableMeeting : LintRule
+internal sealed class PostponableMeeting : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "MTG005";
 
-    /// <inheritdoc/>
     public override string Title => "people can postpone the meeting that could remove them";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Meetings;
 
-    /// <inheritdoc/>
     public override string Source => "UK Companies Act 2006, s. 303: members may require a meeting";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, norm) in charter.Norms<CallNorm>().Where(c => c.Norm.AtMostApart is null))

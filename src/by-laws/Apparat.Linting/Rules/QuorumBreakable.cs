@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Absence becomes a veto: those who would lose the vote leave the room.</summary>
-public sealed class QuorumBreakable : LintRule
+internal sealed class QuorumBreakable : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "MTG004";
 
-    /// <inheritdoc/>
     public override string Title => "a minority can break the quorum by staying away";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Meetings;
 
-    /// <inheritdoc/>
     public override string Source => "Quorum-busting in legislatures: Oregon 2019-23, Texas 2021";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter) => OfBodies(charter).Concat(OfMatters(charter));
 
     // Only where staying away takes fewer people than voting no.

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>The quorum is so low that two meetings could contradict each other, or so high that no meeting reaches it.</summary>
-public sealed class QuorumTooSmall : LintRule
+internal sealed class QuorumTooSmall : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "MTG002";
 
-    /// <inheritdoc/>
     public override string Title => "the quorum is too low, or too high to reach";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Meetings;
 
-    /// <inheritdoc/>
     public override string Source => "Robert's Rules of Order, section 40, quorum";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter) => OfBodies(charter).Concat(OfMatters(charter));
 
     private static string Turnout(LintContext charter, OrganId body) =>

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Those who are chosen fill the vacancies among those who choose them.</summary>
-public sealed class SelectorsAppointedMidTerm : LintRule
+internal sealed class SelectorsAppointedMidTerm : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP004";
 
-    /// <inheritdoc/>
     public override string Title => "a body fills vacancies in the body that chooses it";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "NSW model constitution for associations, casual vacancies";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var fills = charter.Graph.Edges.Where(e => e.Hold == Hold.Fill).ToLookup(e => e.Provision);

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Nothing says whether silence grants or refuses, so either side can wait the other out.</summary>
-public sealed class SilenceUndefined : LintRule
+internal sealed class SilenceUndefined : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "GAP003";
 
-    /// <inheritdoc/>
     public override string Title => "a decision can stay open because nobody has to answer";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Silence;
 
-    /// <inheritdoc/>
     public override string Source => "US Constitution, art. I s. 7, where silence is defined";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var consents in charter.Graph.Edges.Where(e => e.Hold == Hold.Confirm).GroupBy(e => (e.Provision, e.Holder)))

@@ -1,24 +1,18 @@
 namespace Apparat.Linting;
 
 /// <summary>The rules do not say what happens when a meeting misses its quorum.</summary>
-public sealed class SilentOnAdjournment : LintRule
+internal sealed class SilentOnAdjournment : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "GAP007";
 
-    /// <inheritdoc/>
     public override string Title => "the rules do not say what happens if too few people come";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Silence;
 
-    /// <inheritdoc/>
     public override Severity Severity => Severity.Note;
 
-    /// <inheritdoc/>
     public override string Source => "By-laws of a Scottish statutory board, reconvened quorum";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (

@@ -1,24 +1,18 @@
 namespace Apparat.Linting;
 
 /// <summary>An even number of votes can split in half, and nothing says what then.</summary>
-public sealed class SilentOnDeadlock : LintRule
+internal sealed class SilentOnDeadlock : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "GAP005";
 
-    /// <inheritdoc/>
     public override string Title => "the rules do not say what happens if a vote is tied";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Silence;
 
-    /// <inheritdoc/>
     public override Severity Severity => Severity.Note;
 
-    /// <inheritdoc/>
     public override string Source => "By-laws of a Scottish statutory board, casting vote";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var settled = charter.Norms<CastingVoteNorm>().Select(c => c.Norm.Body).ToHashSet();

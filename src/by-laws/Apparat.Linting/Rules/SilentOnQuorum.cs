@@ -1,24 +1,18 @@
 namespace Apparat.Linting;
 
 /// <summary>The rules set no quorum, so only the law can supply one.</summary>
-public sealed class SilentOnQuorum : LintRule
+internal sealed class SilentOnQuorum : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "GAP004";
 
-    /// <inheritdoc/>
     public override string Title => "the rules set no quorum";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Silence;
 
-    /// <inheritdoc/>
     public override Severity Severity => Severity.Note;
 
-    /// <inheritdoc/>
     public override string Source => "Robert's Rules of Order, section 40, quorum";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var known = charter.Norms<QuorumNorm>().Select(q => charter.Graph.WhoMeets(q.Norm.Body)).ToHashSet();

@@ -1,24 +1,18 @@
 namespace Apparat.Linting;
 
 /// <summary>A vacancy stays open until the electors next meet, which can take a year or more.</summary>
-public sealed class SilentOnVacancy : LintRule
+internal sealed class SilentOnVacancy : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "GAP002";
 
-    /// <inheritdoc/>
     public override string Title => "the rules do not say who fills vacancies";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Silence;
 
-    /// <inheritdoc/>
     public override Severity Severity => Severity.Note;
 
-    /// <inheritdoc/>
     public override string Source => "NSW model constitution for associations, casual vacancies";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var casual = charter

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>A body chooses or can remove an office, and what it sees comes from that office alone.</summary>
-public sealed class SingleSource : LintRule
+internal sealed class SingleSource : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "INF002";
 
-    /// <inheritdoc/>
     public override string Title => "a body depends for information on the office it must judge";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Information;
 
-    /// <inheritdoc/>
     public override string Source => "Weber 1922, official secrets; Aghion and Tirole 1997";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var papers in charter.Files.Where(e => e.From != e.To).GroupBy(e => e.To))

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Votes of those who stay away gather in one hand, usually the chair's.</summary>
-public sealed class UnlimitedProxies : LintRule
+internal sealed class UnlimitedProxies : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "BAL004";
 
-    /// <inheritdoc/>
     public override string Title => "one person may hold any number of proxies";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Ballots;
 
-    /// <inheritdoc/>
     public override string Source => "UK Companies Act 2006, s. 324, proxies";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter) =>
         from proxies in charter.Norms<ProxyNorm>()
         where proxies.Norm is { AtMost: null, Directed: false }

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>So few turn up that even all of them together are not the majority asked for.</summary>
-public sealed class UnreachableMajority : LintRule
+internal sealed class UnreachableMajority : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "MTG001";
 
-    /// <inheritdoc/>
     public override string Title => "a majority that is impossible to reach";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Meetings;
 
-    /// <inheritdoc/>
     public override string Source => "Robert's Rules of Order, section 44, bases of a vote";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, rule) in charter.Rules)

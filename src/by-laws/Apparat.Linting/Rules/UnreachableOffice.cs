@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>Nobody can qualify for a seat: a requirement leads back to the seat itself, or two requirements exclude each other.</summary>
-public sealed class UnreachableOffice : LintRule
+internal sealed class UnreachableOffice : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "BAL005";
 
-    /// <inheritdoc/>
     public override string Title => "nobody can qualify for an office";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Ballots;
 
-    /// <inheritdoc/>
     public override string Source => "Fuller 1964, laws that cannot be complied with";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         var asked = charter.Norms<EligibilityNorm>().ToList();

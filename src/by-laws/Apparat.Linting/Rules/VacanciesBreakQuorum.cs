@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>The rules let a body shrink below its quorum before anybody has to fill a seat, or may.</summary>
-public sealed class VacanciesBreakQuorum : LintRule
+internal sealed class VacanciesBreakQuorum : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "MTG009";
 
-    /// <inheritdoc/>
     public override string Title => "empty seats can leave a body without its quorum";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Meetings;
 
-    /// <inheritdoc/>
     public override string Source => "UK model articles for private companies, article 11: fewer directors than the quorum";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, quorum) in charter.Norms<QuorumNorm>().Where(q => !q.Norm.Adjourned && q.Norm.Of == q.Norm.Body))

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>More than half of a body can be appointed, one vacancy at a time.</summary>
-public sealed class VacanciesReachMajority : LintRule
+internal sealed class VacanciesReachMajority : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "CAP006";
 
-    /// <inheritdoc/>
     public override string Title => "a majority can be appointed to vacancies";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Capture;
 
-    /// <inheritdoc/>
     public override string Source => "NSW model constitution for associations, casual vacancies";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter)
     {
         // What one clause says of several parts of a body counts together, against the majority of the whole.

@@ -1,21 +1,16 @@
 namespace Apparat.Linting;
 
 /// <summary>A vote is lost on the first day of arrears, and the list of voters is kept by people whom those voters elect.</summary>
-public sealed class VotesLostAtOnce : LintRule
+internal sealed class VotesLostAtOnce : LintRule
 {
-    /// <inheritdoc/>
     public override string Id => "BAL006";
 
-    /// <inheritdoc/>
     public override string Title => "those who face election can strike voters off for late dues";
 
-    /// <inheritdoc/>
     public override LintCategory Category => LintCategory.Ballots;
 
-    /// <inheritdoc/>
     public override string Source => "Robert's Rules of Order, section 45, voting rights of a member in arrears";
 
-    /// <inheritdoc/>
     public override IEnumerable<Finding> Check(LintContext charter) =>
         from arrears in charter.Norms<ArrearsNorm>()
         where arrears.Norm.Grace is null

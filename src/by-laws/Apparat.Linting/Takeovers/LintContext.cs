@@ -36,14 +36,13 @@ public sealed class LintContext
     /// <param name="wording">The sentence of a rule by its name, such as <c>C2</c>; null to show the clause's own words.</param>
     /// <param name="priorOf">The prior in force for a parameter; null for its own.</param>
     /// <param name="from">The day from which attackers set out; null to count months only.</param>
-    public LintContext(
+    internal LintContext(
         Charter charter,
         Func<string, string>? wording = null,
         Func<Parameter, Distribution>? priorOf = null,
         DateOnly? from = null
     )
     {
-        ArgumentNullException.ThrowIfNull(charter);
         Charter = charter;
         Graph = InfluenceGraph.Of(charter);
         PriorOf = priorOf ?? (p => p.Prior);
@@ -91,22 +90,22 @@ public sealed class LintContext
     }
 
     /// <summary>The charter.</summary>
-    public Charter Charter { get; }
+    internal Charter Charter { get; }
 
     /// <summary>Who has which hold on whom.</summary>
-    public InfluenceGraph Graph { get; }
+    internal InfluenceGraph Graph { get; }
 
     /// <summary>The prior in force for a parameter.</summary>
-    public Func<Parameter, Distribution> PriorOf { get; }
+    internal Func<Parameter, Distribution> PriorOf { get; }
 
     /// <summary>The day from which attackers set out; null if none is known.</summary>
-    public DateOnly? From { get; }
+    internal DateOnly? From { get; }
 
     /// <summary>
     /// The only measures wanted of a finding, by name, where thousands of charters are looked at for one threshold: stories, notes and
     /// cuts are then left out. Null for everything.
     /// </summary>
-    public IReadOnlySet<string>? Only { get; init; }
+    internal IReadOnlySet<string>? Only { get; init; }
 
     /// <summary>The sentences that gave way to a binding law.</summary>
     internal IReadOnlyList<LawConflict> Conflicts { get; init; } = [];
@@ -115,16 +114,16 @@ public sealed class LintContext
     internal IReadOnlyList<DraftingSlip> Slips { get; init; } = [];
 
     /// <summary>Cancels the analysis.</summary>
-    public CancellationToken Cancel { get; init; }
+    internal CancellationToken Cancel { get; init; }
 
     /// <summary>The charter as a captor sees it.</summary>
-    public CaptureGame Game => _game.Value;
+    internal CaptureGame Game => _game.Value;
 
     /// <summary>Every rule with the name by which it is struck and its clause, in the order of the document.</summary>
-    public IEnumerable<(string Name, Clause Clause, Rule Rule)> Rules => _rules.Value;
+    internal IEnumerable<(string Name, Clause Clause, Rule Rule)> Rules => _rules.Value;
 
     /// <summary>What the charter lays down beside holds, of one kind, with the rule that does.</summary>
-    public IEnumerable<(string Name, Rule Rule, TNorm Norm)> Norms<TNorm>()
+    internal IEnumerable<(string Name, Rule Rule, TNorm Norm)> Norms<TNorm>()
         where TNorm : Norm
     {
         if (!_normsOf.TryGetValue(typeof(TNorm), out var known))
@@ -136,18 +135,18 @@ public sealed class LintContext
     }
 
     /// <summary>The same of one organ, or of a meeting of the same people.</summary>
-    public IEnumerable<(string Name, TNorm Norm)> NormsOn<TNorm>(OrganId? organ)
+    internal IEnumerable<(string Name, TNorm Norm)> NormsOn<TNorm>(OrganId? organ)
         where TNorm : Norm =>
         organ is { } about
             ? Graph.Index.NormsAbout(Graph.WhoMeets(about)).Where(n => n.Norm is TNorm).Select(n => (n.Name, (TNorm)n.Norm))
             : [];
 
     /// <summary>Names of the rules that lay down something of a kind.</summary>
-    public ImmutableHashSet<string> NamesOf<TNorm>()
+    internal ImmutableHashSet<string> NamesOf<TNorm>()
         where TNorm : Norm => [.. Norms<TNorm>().Select(n => n.Name)];
 
     /// <summary>Holds on what an organ knows, rolls of voters and counts of votes excluded.</summary>
-    public IEnumerable<InfluenceEdge> Files
+    internal IEnumerable<InfluenceEdge> Files
     {
         get
         {
@@ -157,7 +156,7 @@ public sealed class LintContext
     }
 
     /// <summary>How many sit in an organ: members at the average of their prior, seats with those of a joint meeting.</summary>
-    public int SizeOf(OrganId organ)
+    internal int SizeOf(OrganId organ)
     {
         if (!_sizes.TryGetValue(organ, out var size))
             _sizes[organ] = size =
@@ -168,10 +167,11 @@ public sealed class LintContext
     }
 
     /// <summary>An organ with as many seats as people sit in it, also where its members are counted.</summary>
-    public Organ Seated(OrganId organ) => Charter[organ] is { Count: not null } body ? body with { Seats = SizeOf(organ) } : Charter[organ];
+    internal Organ Seated(OrganId organ) =>
+        Charter[organ] is { Count: not null } body ? body with { Seats = SizeOf(organ) } : Charter[organ];
 
     /// <summary>How many usually turn up, on average; all where no turnout is given. Votes that an organ holds are always cast.</summary>
-    public int UsuallyPresent(OrganId organ) =>
+    internal int UsuallyPresent(OrganId organ) =>
         Graph.WhoMeets(organ) is var members && Charter[members].Joins is { IsEmpty: false } parts ? parts.Sum(UsuallyPresent)
         : Charter[members].Turnout is null && !NormsOn<ArrearsNorm>(members).Any() ? SizeOf(members)
         : Meeting(members, Majority.Simple).Present;
@@ -184,31 +184,24 @@ public sealed class LintContext
             .Min();
 
     /// <summary>How many must be present for a decision under a rule: its own quorum or that of the body, whichever is higher.</summary>
-    public int QuorumFor(Rule rule)
-    {
-        ArgumentNullException.ThrowIfNull(rule);
-        return NormsOn<QuorumNorm>(rule.Decider)
+    internal int QuorumFor(Rule rule) =>
+        NormsOn<QuorumNorm>(rule.Decider)
             .Where(q => !q.Norm.Adjourned)
             .Select(q => q.Norm.Least.In(SizeOf(q.Norm.Of)))
             .Append(rule.NormOf<MatterQuorumNorm>() is { } own ? own.Least.In(SizeOf(own.Body)) : 0)
             .Max();
-    }
 
     /// <summary>True if votes go by shares, so that one person may have many.</summary>
-    public bool ByShares(OrganId body) => _byShares.Value.Contains(Graph.WhoMeets(body));
+    internal bool ByShares(OrganId body) => _byShares.Value.Contains(Graph.WhoMeets(body));
 
     /// <summary>True if seats are those of ordinary members, who count only when they turn up.</summary>
-    public bool IsOfMembers(SeatClass seats)
-    {
-        ArgumentNullException.ThrowIfNull(seats);
-        return seats.Organ is { } organ && Charter[organ].Count is not null;
-    }
+    internal bool IsOfMembers(SeatClass seats) => seats.Organ is { } organ && Charter[organ].Count is not null;
 
     /// <summary>True if the same come to both: an annual meeting of the members alone is a meeting of the members.</summary>
-    public bool SameMeet(OrganId? one, OrganId? other) => one is { } a && other is { } b && Graph.WhoMeets(a) == Graph.WhoMeets(b);
+    internal bool SameMeet(OrganId? one, OrganId? other) => one is { } a && other is { } b && Graph.WhoMeets(a) == Graph.WhoMeets(b);
 
     /// <summary>A meeting of members at the means of their number and turnout.</summary>
-    public MemberMeeting Meeting(OrganId members, Majority majority)
+    internal MemberMeeting Meeting(OrganId members, Majority majority)
     {
         if (!_meetings.TryGetValue((members, majority), out var meeting))
             _meetings[(members, majority)] = meeting = MemberMeeting.Of(Graph, members, majority, Mean);
@@ -224,13 +217,13 @@ public sealed class LintContext
     }
 
     /// <summary>The votes that carry a motion at a usual meeting, and the votes cast there. Nobody gathers proxies for it.</summary>
-    public (int Needed, int Present) VotesFor(OrganId body, Majority majority, Rule? under = null) =>
+    internal (int Needed, int Present) VotesFor(OrganId body, Majority majority, Rule? under = null) =>
         Charter[Graph.WhoMeets(body)].Count is null
             ? (majority.Needed(SizeOf(body)), SizeOf(body))
             : ((Meeting(body, majority).Under(under) with { Proxies = 0 }).Insiders ?? SizeOf(body) + 1, UsuallyPresent(body));
 
     /// <summary>Elections in which a body votes, also as a meeting of its own, by the name of their rule; that which takes the fewest votes first.</summary>
-    public IEnumerable<(string Name, Majority Majority)> ElectionsBy(OrganId voters) =>
+    internal IEnumerable<(string Name, Majority Majority)> ElectionsBy(OrganId voters) =>
         _elections.Value[Graph.WhoMeets(voters)].OrderBy(e => e.Majority.Needed(SizeOf(voters)));
 
     /// <summary>As many seats of a body of members as carry its votes, had from a month on: where an attack by them starts.</summary>
@@ -238,16 +231,16 @@ public sealed class LintContext
         (Game.Classes.First(c => c.Organ == Graph.WhoMeets(members)), Meeting(members, majority).Insiders ?? SizeOf(members), month);
 
     /// <summary>Holds of those who choose an organ or can remove its members, from outside it.</summary>
-    public IEnumerable<InfluenceEdge> JudgesOf(OrganId organ) => _judging.Value[Graph[organ].Index];
+    internal IEnumerable<InfluenceEdge> JudgesOf(OrganId organ) => _judging.Value[Graph[organ].Index];
 
     /// <summary>The holds by which one node ordinarily fills another.</summary>
-    public IEnumerable<InfluenceEdge> OrdinaryBetween(int from, int to) => _ordinaryBetween.Value[(from, to)];
+    internal IEnumerable<InfluenceEdge> OrdinaryBetween(int from, int to) => _ordinaryBetween.Value[(from, to)];
 
     /// <summary>Holds of a meeting on those outside it whom it chooses or can remove.</summary>
-    public IEnumerable<InfluenceEdge> JudgedBy(OrganId meeting) => _judged.Value[Graph.WhoMeets(meeting)];
+    internal IEnumerable<InfluenceEdge> JudgedBy(OrganId meeting) => _judged.Value[Graph.WhoMeets(meeting)];
 
     /// <summary>Everybody whom an organ chooses, by itself or through others.</summary>
-    public AppointedBodies AppointeesOf(OrganId organ) =>
+    internal AppointedBodies AppointeesOf(OrganId organ) =>
         _appointees.TryGetValue(organ, out var known) ? known : _appointees[organ] = new AppointedBodies(this, organ);
 
     /// <summary>Organs that an organ has a part in choosing, sits in, or heads.</summary>
@@ -270,27 +263,23 @@ public sealed class LintContext
         );
 
     /// <summary>True if somebody belongs to a body or heads it, or was chosen by it or by those it chose.</summary>
-    public bool IsUnder(OrganId organ, OrganId master) => Graph[organ] == Graph[master] || AppointeesOf(master).Include(organ);
+    internal bool IsUnder(OrganId organ, OrganId master) => Graph[organ] == Graph[master] || AppointeesOf(master).Include(organ);
 
     /// <summary>Those through whom an organ chooses another, at the head of a sentence: "Through Board and Committee, "; empty if it chooses directly.</summary>
-    public string Through(IEnumerable<OrganId> between) =>
+    internal string Through(IEnumerable<OrganId> between) =>
         between.Select(Name).ToList() is { Count: > 0 } names ? $"Through {And(names)}, " : "";
 
     /// <summary>Names in a row: "Board, Committee and Panel".</summary>
-    public static string And(IReadOnlyList<string> names)
-    {
-        ArgumentNullException.ThrowIfNull(names);
-        return Writing.List(names);
-    }
+    internal static string And(IReadOnlyList<string> names) => Writing.List(names);
 
     /// <summary>True for a body of ordinary members that does not itself decide who belongs to it.</summary>
-    public bool IsMembership(OrganId organ) => Charter[organ].Count is not null && Graph.Roots.Contains(Graph[organ]);
+    internal bool IsMembership(OrganId organ) => Charter[organ].Count is not null && Graph.Roots.Contains(Graph[organ]);
 
     /// <summary>The holds by which seats are ordinarily filled.</summary>
-    public ImmutableArray<InfluenceEdge> Ordinary => _ordinary.Value;
+    internal ImmutableArray<InfluenceEdge> Ordinary => _ordinary.Value;
 
     /// <summary>Rules that let somebody choose whom to put into vacancies of an organ that is ordinarily filled otherwise.</summary>
-    public IEnumerable<(string Name, SelectionRule Rule, OrganId Target)> Casual
+    internal IEnumerable<(string Name, SelectionRule Rule, OrganId Target)> Casual
     {
         get
         {
@@ -308,7 +297,7 @@ public sealed class LintContext
     }
 
     /// <summary>Bodies of several persons that elect or decide by vote, joint meetings among them, in the order of the charter.</summary>
-    public IEnumerable<Organ> VotingBodies
+    internal IEnumerable<Organ> VotingBodies
     {
         get
         {
@@ -318,13 +307,13 @@ public sealed class LintContext
     }
 
     /// <summary>The sentences by which an organ elects or decides.</summary>
-    public IEnumerable<(string Name, Clause Clause, Rule Rule)> ActsOf(OrganId organ) => _acting.Value[organ];
+    internal IEnumerable<(string Name, Clause Clause, Rule Rule)> ActsOf(OrganId organ) => _acting.Value[organ];
 
     /// <summary>The majorities by which a body elects and decides.</summary>
-    public IEnumerable<Majority> Decisions(OrganId body) => ActsOf(body).Select(r => r.Rule.By(body).Majority);
+    internal IEnumerable<Majority> Decisions(OrganId body) => ActsOf(body).Select(r => r.Rule.By(body).Majority);
 
     /// <summary>Organs whose seats a clause fills, by choice, by lot or by admission.</summary>
-    public IEnumerable<OrganId> Filled =>
+    internal IEnumerable<OrganId> Filled =>
         Rules
             .Select(r => r.Rule)
             .OfType<SelectionRule>()
@@ -333,7 +322,7 @@ public sealed class LintContext
             .Distinct();
 
     /// <summary>Organs whose seats somebody, or the lot, fills with persons.</summary>
-    public IEnumerable<Organ> FilledOrgans
+    internal IEnumerable<Organ> FilledOrgans
     {
         get
         {
@@ -346,20 +335,16 @@ public sealed class LintContext
     /// True if something ends the tenure of an organ's seats by itself: a term, a turn to retire, or the end of the seat in the body that it
     /// heads.
     /// </summary>
-    public bool HasTerm(Organ organ)
-    {
-        ArgumentNullException.ThrowIfNull(organ);
-        return organ.Term.Months is not null
-            || NormsOn<SingleTermNorm>(organ.Id).Any()
-            || organ.Term.Until is not null
-            || _ending.Value.Contains(organ.Id)
-            || (organ.OfficeOf is { } body && Charter.SeatsOf(body).All(p => HasTerm(Charter[p])));
-    }
+    internal bool HasTerm(Organ organ) =>
+        organ.Term.Months is not null
+        || NormsOn<SingleTermNorm>(organ.Id).Any()
+        || organ.Term.Until is not null
+        || _ending.Value.Contains(organ.Id)
+        || (organ.OfficeOf is { } body && Charter.SeatsOf(body).All(p => HasTerm(Charter[p])));
 
     /// <summary>The most seats one use of a power can add to an organ, as its sentence or the organ caps it; null if nothing does.</summary>
-    public int? MostAdded(Rule rule, OrganId organ)
+    internal int? MostAdded(Rule rule, OrganId organ)
     {
-        ArgumentNullException.ThrowIfNull(rule);
         var room = Charter[organ] is { IsCapped: true } capped ? Math.Max(0, capped.MostSeats - capped.Seats) : (int?)null;
         var atATime = rule.Tails.Select(t => t.Cap).FirstOrDefault(c => c is not null);
         return atATime is null || room < atATime ? room : atATime;
@@ -369,7 +354,7 @@ public sealed class LintContext
     /// The most seats of an organ that people with something in common may take: under a cap on it, on a joint meeting that it sits in, or on
     /// each of its parts. All of them where nothing caps.
     /// </summary>
-    public int MostSharing(OrganId organ)
+    internal int MostSharing(OrganId organ)
     {
         var most = SizeOf(organ);
         if (!Norms<SharingNorm>().Any())
@@ -386,9 +371,8 @@ public sealed class LintContext
     }
 
     /// <summary>Who can end a tenure in an organ before its time: by removal or expulsion, from it or from the body it heads.</summary>
-    public IEnumerable<InfluenceEdge> RemoversOf(Organ organ)
+    internal IEnumerable<InfluenceEdge> RemoversOf(Organ organ)
     {
-        ArgumentNullException.ThrowIfNull(organ);
         var of = organ.OfficeOf is { } body
             ? _removing.Value[organ.Id].Concat(Charter.SeatsOf(body).SelectMany(p => _removing.Value[p]))
             : _removing.Value[organ.Id];
@@ -406,41 +390,41 @@ public sealed class LintContext
     internal IEnumerable<OrganId> RemovedBy(OrganId organ) => _removed.Value[organ];
 
     /// <summary>Loop gains at the means of the priors, with their ranges.</summary>
-    public LoopGains Gains => _gains.Value;
+    internal LoopGains Gains => _gains.Value;
 
     /// <summary>Natural turnover of a seat held at pleasure, per month, where the organ gives none.</summary>
-    public double UsualTurnover => Mean(new Pace().Turnover);
+    internal double UsualTurnover => Mean(new Pace().Turnover);
 
     /// <summary>Mean of the prior in force.</summary>
-    public double Mean(Parameter parameter) => PriorOf(parameter).Mean;
+    internal double Mean(Parameter parameter) => PriorOf(parameter).Mean;
 
     /// <summary>The name of an organ.</summary>
-    public string Name(OrganId organ) => Charter[organ].Name;
+    internal string Name(OrganId organ) => Charter[organ].Name;
 
     /// <summary>The provision of a name.</summary>
     /// <exception cref="KeyNotFoundException">There is none.</exception>
-    public Provision ProvisionOf(string name) => Graph.Index[name].Provision;
+    internal Provision ProvisionOf(string name) => Graph.Index[name].Provision;
 
     /// <summary>The same as it was written, even if a law overrides it.</summary>
     internal Provision AsWritten(string name) => Conflicts.FirstOrDefault(c => c.Provision == name)?.Written ?? ProvisionOf(name);
 
     /// <summary>The provision of a name as evidence: its sentence and place.</summary>
-    public Evidence Said(string provision)
+    internal Evidence Said(string provision)
     {
         var (_, clause, head, _) = Graph.Index[provision];
         return new Evidence(provision, clause.Id, _wording(Graph.Index.NameOf(head)), clause.Span);
     }
 
     /// <summary>Several provisions as evidence, each once.</summary>
-    public ImmutableArray<Evidence> Said(IEnumerable<string> provisions) => [.. provisions.Distinct().Select(Said)];
+    internal ImmutableArray<Evidence> Said(IEnumerable<string> provisions) => [.. provisions.Distinct().Select(Said)];
 
     /// <summary>An organ as evidence of what is missing about it.</summary>
-    public Evidence Missing(OrganId organ, string what) => new(Name(organ), null, what, Charter[organ].Span);
+    internal Evidence Missing(OrganId organ, string what) => new(Name(organ), null, what, Charter[organ].Span);
 
     /// <summary>The fewest seats from which every seat of some nodes that somebody inside can fill can be filled.</summary>
     /// <param name="nodes">The nodes; null for the whole charter.</param>
     /// <param name="struck">Provisions struck.</param>
-    public CaptureSets CostOf(IReadOnlySet<int>? nodes = null, IReadOnlySet<string>? struck = null) =>
+    internal CaptureSets CostOf(IReadOnlySet<int>? nodes = null, IReadOnlySet<string>? struck = null) =>
         CostOf(nodes, struck, decidingOnly: false);
 
     /// <summary>The fewest seats that lead to control of the whole charter. That takes only the votes that decide in each body.</summary>
@@ -478,7 +462,7 @@ public sealed class LintContext
         ];
 
     /// <summary>Strongly connected groups of nodes under ordinary selection: those that choose one another, the first in the charter first.</summary>
-    public IEnumerable<ImmutableSortedSet<int>> Groups()
+    internal IEnumerable<ImmutableSortedSet<int>> Groups()
     {
         var chosen = Ordinary.ToLookup(e => e.From, e => e.To);
         return StronglyConnectedGroups

@@ -1,7 +1,7 @@
 namespace Apparat.Readers;
 
 /// <summary>Who meets, votes or signs.</summary>
-public enum Forum
+internal enum Forum
 {
     /// <summary>It is not said.</summary>
     Unknown,

@@ -1,7 +1,7 @@
 namespace Apparat.Readers;
 
 /// <summary>What sort of answer a question wants.</summary>
-public enum InquiryKind
+internal enum InquiryKind
 {
     /// <summary>Any other subject: a rule without a count, or else passages.</summary>
     Other,

@@ -5,7 +5,7 @@ namespace Apparat.Readers;
 /// <summary>A body as a draft declares it.</summary>
 /// <param name="Source">What the document says of it.</param>
 /// <param name="Facts">Its properties in the scenario.</param>
-public sealed record DraftBody(Body Source, ImmutableArray<BodyFact> Facts)
+internal sealed record DraftBody(Body Source, ImmutableArray<BodyFact> Facts)
 {
     // Round numbers for a small association. They are marked as assumed wherever they are used.
     private const int UsualMembers = 100;
@@ -74,4 +74,4 @@ public sealed record DraftBody(Body Source, ImmutableArray<BodyFact> Facts)
 /// <param name="Key">Its key in a scenario file.</param>
 /// <param name="Value">Its value there.</param>
 /// <param name="IsAssumed">Whether neither the document nor the user gave it.</param>
-public sealed record BodyFact(string Key, string Value, bool IsAssumed = false);
+internal sealed record BodyFact(string Key, string Value, bool IsAssumed = false);

@@ -3,7 +3,7 @@ namespace Apparat.Readers;
 /// <summary>What a draft makes of one sentence. Its clause in the scenario has the id of <paramref name="Source"/>.</summary>
 /// <param name="Source">The sentence in the document.</param>
 /// <param name="Status">What became of it.</param>
-public sealed record DraftSentence(ImportedSentence Source, SentenceStatus Status)
+internal sealed record DraftSentence(ImportedSentence Source, SentenceStatus Status)
 {
     /// <summary>The rules that it states or adds to.</summary>
     public ImmutableArray<string> Readings { get; init; } = [];

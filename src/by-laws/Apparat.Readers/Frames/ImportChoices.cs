@@ -2,7 +2,7 @@ namespace Apparat.Readers;
 
 /// <summary>What the user has decided about a document. The same choices serve its next version.</summary>
 /// <param name="From">The first day of the scenario, usually today.</param>
-public sealed record ImportChoices(DateOnly From)
+internal sealed record ImportChoices(DateOnly From)
 {
     /// <summary>The value of <see cref="Law"/> for by-laws that stand alone.</summary>
     public const string NoLaw = "none";

@@ -3,14 +3,14 @@ namespace Apparat.Readers;
 /// <summary>The law that seems to apply to a document.</summary>
 /// <param name="Law">The law.</param>
 /// <param name="Reason">Why, as a sentence.</param>
-public sealed record LawProposal(ShippedLaw Law, string Reason)
+internal sealed record LawProposal(ShippedLaw Law, string Reason)
 {
     /// <summary>The sentence of the document that says so.</summary>
     internal string Sentence { get; init; } = "";
 }
 
 /// <summary>The laws that come with Apparat, and which of them a document points to.</summary>
-public static class Laws
+internal static class Laws
 {
     private const int MostQuoted = 40;
 

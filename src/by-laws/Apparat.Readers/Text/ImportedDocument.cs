@@ -7,7 +7,7 @@ namespace Apparat.Readers;
 /// <param name="Reading">Its bodies and readings.</param>
 /// <param name="Sentences">Its sentences in order.</param>
 /// <param name="ProposedLaw">The law that it points to, if any.</param>
-public sealed record ImportedDocument(
+internal sealed record ImportedDocument(
     Document Document,
     DocumentReading Reading,
     ImmutableArray<ImportedSentence> Sentences,
@@ -198,14 +198,14 @@ public sealed record ImportedDocument(
 /// <param name="Key">Made from its words, so that it stays the same when the sentence is moved or renumbered.</param>
 /// <param name="Id">The id of its clause in the scenario.</param>
 /// <param name="Text">Its own words.</param>
-public sealed record SentenceVersion(string Key, string Id, string Text);
+internal sealed record SentenceVersion(string Key, string Id, string Text);
 
 /// <summary>A sentence of a document with its reading.</summary>
 /// <param name="Key">See <see cref="SentenceVersion.Key"/>.</param>
 /// <param name="Clause">The paragraph it stands in.</param>
 /// <param name="Sentence">Its words, place and lead-in.</param>
 /// <param name="Reading">What Apparat read in it.</param>
-public sealed record ImportedSentence(string Key, DocumentClause Clause, DocumentSentence Sentence, SentenceReading Reading)
+internal sealed record ImportedSentence(string Key, DocumentClause Clause, DocumentSentence Sentence, SentenceReading Reading)
 {
     /// <summary>The id of its clause in the scenario.</summary>
     public string Id => Sentence.Id;

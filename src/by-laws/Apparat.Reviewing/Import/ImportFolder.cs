@@ -9,7 +9,7 @@ namespace Apparat.Reviewing;
 /// <summary>
 /// The folder of an import: scenario.yaml, which the user may edit, and import.json, which has the choices and the scenario as it was written.
 /// </summary>
-public sealed class ImportFolder
+internal sealed class ImportFolder
 {
     private const string RecordName = "import.json";
     private const string Schema = "apparat/import-record/1";
@@ -78,15 +78,12 @@ public sealed class ImportFolder
     public ImmutableArray<SentenceVersion> Sentences => record?.Sentences ?? [];
 
     /// <summary>Whether a document is a version of the one imported last: a quarter of the sentences or nearly all words are the same.</summary>
-    public bool IsVersionOf(ImportedDocument document)
-    {
-        ArgumentNullException.ThrowIfNull(document);
-        return record is not null
-            && (
-                4 * Sentences.IntersectBy(document.Sentences.Select(s => s.Key), s => s.Key).Count() >= Sentences.Length
-                || ReimportMatcher.HasSameWords(Sentences, document)
-            );
-    }
+    public bool IsVersionOf(ImportedDocument document) =>
+        record is not null
+        && (
+            4 * Sentences.IntersectBy(document.Sentences.Select(s => s.Key), s => s.Key).Count() >= Sentences.Length
+            || ReimportMatcher.HasSameWords(Sentences, document)
+        );
 
     /// <summary>The choices made so far, including those made by editing the scenario, and the parts whose edits are not among them.</summary>
     /// <exception cref="ScenarioException">The scenario file is no longer YAML.</exception>
@@ -115,10 +112,6 @@ public sealed class ImportFolder
             : (choices, []);
     }
 
-    /// <summary>Writes a draft. A scenario file that is not as import left it is first copied; the path of the copy is returned.</summary>
-    /// <exception cref="ScenarioException">The draft is too large for a scenario file. Nothing was written.</exception>
-    public string? Save(ScenarioDraft draft) => Save(draft, files: null);
-
     /// <summary>What to record of some files as they are now.</summary>
     public ImportedFile[] Describe(IEnumerable<string> paths) =>
         [.. paths.Select(path => new ImportedFile(Path.GetRelativePath(folder, path).Replace('\\', '/'), DigestOf(path)))];
@@ -126,7 +119,6 @@ public sealed class ImportFolder
     /// <summary>Writes a draft, and records the files that it was read from.</summary>
     public string? Save(ScenarioDraft draft, ImportedFile[]? files)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         var (yaml, diagnostics) = new ScenarioFormatter(ActiveLexicon.Lexicon).Format(
             draft.Yaml,
             ScenarioReader.MainFile,
@@ -197,7 +189,7 @@ internal sealed record ImportRecord(
 );
 
 /// <summary>A file that was imported, with its path from the folder of the import.</summary>
-public sealed record ImportedFile(string Path, string Sha256);
+internal sealed record ImportedFile(string Path, string Sha256);
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,

@@ -9,7 +9,7 @@ namespace Apparat.Reviewing;
 /// <param name="Sentences">All its sentences in order.</param>
 /// <param name="Law">The id of the law that applies where the document is silent; null for none.</param>
 /// <param name="Scenario">The scenario, whose places point into the document.</param>
-public sealed record ScenarioDraft(
+internal sealed record ScenarioDraft(
     ImportedDocument Source,
     ImportChoices Choices,
     ImmutableArray<DraftBody> Bodies,

@@ -3,7 +3,7 @@ namespace Apparat.Reviewing;
 /// <summary>A sentence that was added, removed or reworded. Moving or renumbering one is no change.</summary>
 /// <param name="Before">Null if it was added.</param>
 /// <param name="After">Null if it was removed.</param>
-public sealed record SentenceChange(SentenceVersion? Before, SentenceVersion? After)
+internal sealed record SentenceChange(SentenceVersion? Before, SentenceVersion? After)
 {
     // Comparing each new sentence with only the next few old ones keeps the cost linear.
     private const int Window = 50;

@@ -3,12 +3,11 @@ using System.Text.Json.Nodes;
 namespace Apparat.Reviewing;
 
 /// <summary>One line for a badge, in the endpoint form of shields.io: label, message and colour.</summary>
-public static class Badge
+internal static class Badge
 {
     /// <summary>The badge of some charters: their counts and the lowest capture cost among them; red where one cannot be read.</summary>
     public static string Render(IReadOnlyList<LintedCharter> charters, IReadOnlyCollection<UnreadCharter>? unread = null)
     {
-        ArgumentNullException.ThrowIfNull(charters);
         var worst = charters.SelectMany(c => c.Open).Select(f => (int)f.Severity).DefaultIfEmpty(-1).Max();
         var cost = charters.Min(c => c.Result.Cost.Size);
         var reservations = charters.Select(c => c.Reservations).MaxBy(text => text.Length) ?? "";

@@ -1,7 +1,7 @@
 namespace Apparat.Reviewing;
 
 /// <summary>A baseline that cannot be used, with the place and what to do.</summary>
-public sealed class BaselineException(string message) : Exception(message);
+internal sealed class BaselineException(string message) : Exception(message);
 
 /// <summary>
 /// Findings accepted for now, each with a reason, an owner and, if wanted, a last day. JSON: <c>{"schema": "apparat/baseline/1", "accepted":
@@ -9,7 +9,7 @@ public sealed class BaselineException(string message) : Exception(message);
 /// an entry holds for every one.
 /// </summary>
 /// <param name="Entries">The entries in the order of the file.</param>
-public sealed record Baseline(ImmutableArray<Accepted> Entries)
+internal sealed record Baseline(ImmutableArray<Accepted> Entries)
 {
     /// <summary>Its schema.</summary>
     public const string Schema = "apparat/baseline/1";
@@ -40,10 +40,6 @@ public sealed record Baseline(ImmutableArray<Accepted> Entries)
         }
         return baseline;
     }
-
-    /// <summary>A baseline of everything found, for its owners to fill in why and who: it is refused until they have.</summary>
-    public static string Write(IEnumerable<LintedCharter> charters) =>
-        new BaselineJson("baseline.json").Write(new BaselineRenewal([.. charters], new([])).Renewed);
 
     /// <summary>Entries in force on a day for the charter of a title: two charters may have the same clause and the same finding.</summary>
     public ImmutableDictionary<string, Accepted> On(DateOnly day, string charter) =>

@@ -3,7 +3,7 @@ using System.Text;
 namespace Apparat.Reviewing;
 
 /// <summary>Findings as workflow commands, which a GitHub runner turns into annotations on the changed lines.</summary>
-public static class GithubFindings
+internal static class GithubFindings
 {
     /// <summary>All charters, a line a finding, after a line for each error of what could not be read.</summary>
     public static string Render(IEnumerable<LintedCharter> charters, IEnumerable<UnreadCharter>? unread = null)

@@ -6,7 +6,7 @@ using System.Text.Json.Nodes;
 namespace Apparat.Reviewing;
 
 /// <summary>Findings for scripts: one document for all charters, keys in snake_case, additions never break (schema apparat/lint/1).</summary>
-public static class JsonFindings
+internal static class JsonFindings
 {
     internal static readonly JsonSerializerOptions Written = new()
     {

@@ -5,7 +5,7 @@ using System.Xml;
 namespace Apparat.Reviewing;
 
 /// <summary>Findings as test results in the JUnit form that build servers read: one suite per charter, one case per rule.</summary>
-public static class JunitFindings
+internal static class JunitFindings
 {
     /// <summary>All charters.</summary>
     /// <param name="charters">The charters.</param>
@@ -13,7 +13,6 @@ public static class JunitFindings
     /// <param name="unread">What could not be read: a suite each, with one case in error.</param>
     public static string Render(IReadOnlyList<LintedCharter> charters, Severity? failOn, IEnumerable<UnreadCharter>? unread = null)
     {
-        ArgumentNullException.ThrowIfNull(charters);
         using var buffer = new MemoryStream();
         var settings = new XmlWriterSettings
         {

@@ -4,7 +4,7 @@ namespace Apparat.Reviewing;
 /// <param name="File">Its file from the current folder, with forward slashes.</param>
 /// <param name="Name">The title of its scenario.</param>
 /// <param name="Result">What was found.</param>
-public sealed record LintedCharter(string File, string Name, LintResult Result)
+internal sealed record LintedCharter(string File, string Name, LintResult Result)
 {
     /// <summary>Accepted findings by fingerprint; they are shown as accepted and do not count.</summary>
     public ImmutableDictionary<string, Accepted> Accepted { get; init; } = ImmutableDictionary<string, Accepted>.Empty;
@@ -133,7 +133,7 @@ public sealed record LintedCharter(string File, string Name, LintResult Result)
 /// <param name="Reason">Why.</param>
 /// <param name="Owner">Who answers for it.</param>
 /// <param name="Expires">The last day on which it holds; null if it has no end.</param>
-public sealed record Accepted(string Fingerprint, string Rule, string Reason, string Owner, DateOnly? Expires)
+internal sealed record Accepted(string Fingerprint, string Rule, string Reason, string Owner, DateOnly? Expires)
 {
     /// <summary>The title of the charter for which it is accepted; empty for every charter.</summary>
     public string Charter { get; init; } = "";

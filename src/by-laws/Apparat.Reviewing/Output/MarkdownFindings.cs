@@ -4,7 +4,7 @@ using System.Text;
 namespace Apparat.Reviewing;
 
 /// <summary>Findings as a page for a step summary or a pull request.</summary>
-public static class MarkdownFindings
+internal static class MarkdownFindings
 {
     /// <summary>All charters, after what could not be read.</summary>
     public static string Render(IEnumerable<LintedCharter> charters, IEnumerable<UnreadCharter>? unread = null)

@@ -4,13 +4,11 @@ using System.Text.Json.Nodes;
 namespace Apparat.Reviewing;
 
 /// <summary>A review for scripts and pages.</summary>
-public static class ReviewJson
+internal static class ReviewJson
 {
     /// <summary>The whole review.</summary>
-    public static JsonObject Of(ByLawReview review)
-    {
-        ArgumentNullException.ThrowIfNull(review);
-        return new JsonObject
+    public static JsonObject Of(ByLawReview review) =>
+        new JsonObject
         {
             ["title"] = review.Title,
             ["chain"] = ControlJson.Of(review.Chain),
@@ -32,13 +30,10 @@ public static class ReviewJson
             ["basis"] = JsonArrays.Of(review.Basis),
             ["notice"] = ByLawReview.NoLegalAdvice,
         };
-    }
 
     /// <summary>One motion.</summary>
-    public static JsonObject Of(DraftMotion motion)
-    {
-        ArgumentNullException.ThrowIfNull(motion);
-        return new JsonObject
+    public static JsonObject Of(DraftMotion motion) =>
+        new JsonObject
         {
             ["wording"] = motion.Wording,
             ["clauses"] = JsonArrays.Of(motion.Clauses, c => new JsonObject
@@ -68,7 +63,6 @@ public static class ReviewJson
                 }
             ),
         };
-    }
 
     internal static JsonObject Of(BoardSeating seats) =>
         new()

@@ -4,7 +4,7 @@ using System.Text;
 namespace Apparat.Reviewing;
 
 /// <summary>A review as plain text.</summary>
-public static class ReviewText
+internal static class ReviewText
 {
     internal const string RoutesHeading = "\nHow control could change\n";
 
@@ -127,7 +127,6 @@ public static class ReviewText
 
     private static StringBuilder Head(ByLawReview review)
     {
-        ArgumentNullException.ThrowIfNull(review);
         var text = new StringBuilder();
         TextFindings.Wrap(
             text,

@@ -4,7 +4,7 @@ namespace Apparat.Reviewing;
 
 /// <summary>The page of a rule: what, why, an example before and after, the source, how to fix it. The page in docs is the only text there is.</summary>
 /// <param name="Markdown">The whole page.</param>
-public sealed record RulePage(string Markdown)
+internal sealed record RulePage(string Markdown)
 {
     /// <summary>The page of a rule.</summary>
     public static RulePage Of(LintRule rule) => new(EmbeddedText.Of(typeof(RulePage), $"{rule.Id}.md"));

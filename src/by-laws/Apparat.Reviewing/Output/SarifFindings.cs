@@ -7,7 +7,7 @@ namespace Apparat.Reviewing;
 /// Findings in the Static Analysis Results Interchange Format 2.1.0 (OASIS 2020): relative URIs, fingerprints free of line numbers, the
 /// clause as logical location, the selection loop as a code flow, the clauses to remove as a fix, accepted findings as suppressions.
 /// </summary>
-public static class SarifFindings
+internal static class SarifFindings
 {
     private const int MostResults = 5_000;
     private const int MostFlows = 10;
@@ -19,7 +19,6 @@ public static class SarifFindings
     /// <param name="unread">What could not be read: its errors are results, and the run was then no success.</param>
     public static string Render(IReadOnlyList<LintedCharter> charters, string version, IReadOnlyList<UnreadCharter>? unread = null)
     {
-        ArgumentNullException.ThrowIfNull(charters);
         unread ??= [];
         // The gravest stay if there are more than those who read SARIF take.
         var findings = charters.SelectMany(c => c.Result.Findings.Select(f => (Charter: c, Finding: f))).ToList();

@@ -4,7 +4,7 @@ using System.Text;
 namespace Apparat.Reviewing;
 
 /// <summary>Findings as text for a terminal.</summary>
-public static class TextFindings
+internal static class TextFindings
 {
     internal const int Width = 112;
     private const int Title = 58;
@@ -13,7 +13,6 @@ public static class TextFindings
     /// <summary>One charter: its findings, who ultimately chooses whom, what was accepted, the verdict and the coverage.</summary>
     public static string Render(LintedCharter charter)
     {
-        ArgumentNullException.ThrowIfNull(charter);
         if (charter.Review is { } review)
             return ReviewText.Render(review);
         var text = new StringBuilder();
@@ -41,20 +40,12 @@ public static class TextFindings
         return text.ToString();
     }
 
-    /// <summary>Several charters, one after the other, and then a line on each with the total.</summary>
-    /// <param name="charters">The charters.</param>
-    /// <param name="unread">What could not be read.</param>
-    public static string Render(IReadOnlyList<LintedCharter> charters, IReadOnlyCollection<UnreadCharter> unread) =>
-        Render(charters, unread, ReviewText.Render);
-
     internal static string Render(
         IReadOnlyList<LintedCharter> charters,
         IReadOnlyCollection<UnreadCharter> unread,
         Func<ByLawReview, string> tell
     )
     {
-        ArgumentNullException.ThrowIfNull(charters);
-        ArgumentNullException.ThrowIfNull(unread);
         var all = string.Join('\n', charters.Select(c => c.Review is { } review ? tell(review) : Render(c)));
         if (charters.Count + unread.Count < 2)
             return all;

@@ -1,12 +1,11 @@
 namespace Apparat.Reviewing;
 
 /// <summary>A review as a page to take to a meeting. It has no scripts and loads nothing.</summary>
-public static class ReviewPage
+internal static class ReviewPage
 {
     /// <summary>The page. In print, the review takes one sheet and the rules of a document another. A screen also has the other points.</summary>
     public static string Render(ByLawReview review)
     {
-        ArgumentNullException.ThrowIfNull(review);
         return Whole(
             $"Review: {review.Title}",
             $"""

@@ -2,7 +2,7 @@ namespace Apparat.Reviewing;
 
 /// <summary>What a review needs to know about the document behind a scenario.</summary>
 /// <param name="Sentences">All its sentences in order, including those set aside.</param>
-public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
+internal sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
 {
     /// <summary>What the scenario assumes because the document does not say it, by the name of the body.</summary>
     public ImmutableDictionary<string, AssumedFacts> Assumed { get; init; } = ImmutableDictionary<string, AssumedFacts>.Empty;
@@ -68,7 +68,6 @@ public sealed record ReviewSource(ImmutableArray<CitedSentence> Sentences)
     /// <summary>What a scenario itself keeps of its document.</summary>
     public static ReviewSource Of(Charter charter)
     {
-        ArgumentNullException.ThrowIfNull(charter);
         var quoted = charter.Clauses.Where(c => c.DefaultOf is null && c.Says is not null).ToList();
         var words = quoted.ToLookup(c => c.Id.Text, c => c.Says!);
         return new([
@@ -112,7 +111,7 @@ internal sealed record SuspectedLoophole(double Chance, double Gravity, bool Fai
 /// <param name="Number">Its number as the document prints it; empty if it has none.</param>
 /// <param name="Heading">The nearest heading above it; empty if there is none.</param>
 /// <param name="Text">Its own words.</param>
-public sealed record CitedSentence(string Id, string Number, string Heading, string Text)
+internal sealed record CitedSentence(string Id, string Number, string Heading, string Text)
 {
     /// <summary>For a list item, the words that open the list.</summary>
     public string LeadIn { get; init; } = "";
@@ -138,7 +137,7 @@ public sealed record CitedSentence(string Id, string Number, string Heading, str
 
 /// <summary>The facts about a body that a scenario may have to assume.</summary>
 [Flags]
-public enum AssumedFacts
+internal enum AssumedFacts
 {
     /// <summary>The document says it all.</summary>
     None = 0,

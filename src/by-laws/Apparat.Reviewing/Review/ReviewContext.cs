@@ -12,7 +12,6 @@ internal sealed class ReviewContext
 
     public ReviewContext(Scenario scenario, ReviewSource? source, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         Source = source ?? ReviewSource.Of(scenario.Charter);
         Document = new DocumentIndex(scenario, Source);
         var contexts = new LintContextFactory(scenario, Document);

@@ -1,7 +1,7 @@
 namespace Apparat.Rulebooks;
 
 /// <summary>How a period is counted.</summary>
-public enum DayKind
+internal enum DayKind
 {
     /// <summary>Every day counts, and so does the day of sending or that of the meeting, but not both.</summary>
     Plain,
@@ -20,7 +20,7 @@ public enum DayKind
 }
 
 /// <summary>Counts a period back from the day of a meeting.</summary>
-public static class DayCount
+internal static class DayCount
 {
     /// <summary>The last day on which something can be sent so long before a meeting.</summary>
     /// <param name="meeting">The day of the meeting.</param>

@@ -4,7 +4,7 @@ using System.Text;
 namespace Apparat.Seats;
 
 /// <summary>Something that the user chose does not fit the votes. The message says what to choose instead.</summary>
-public sealed class VoteChoiceException(string message) : Exception(message)
+internal sealed class VoteChoiceException(string message) : Exception(message)
 {
     internal static VoteChoiceException Unknown(string message, string name, IEnumerable<string> known) =>
         new($"{message} Did you mean {Writing.List(Nearest.Of(name, known).Take(3), "or")}?");

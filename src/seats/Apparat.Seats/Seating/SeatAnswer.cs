@@ -45,9 +45,6 @@ public sealed class SeatAnswer
     /// <summary>The figures of that chart.</summary>
     public string ToCsv() => SeatFigure.Csv(this);
 
-    /// <summary>The coming ends of terms and the day of the majority, as an iCalendar file; null if there are none.</summary>
-    public string? ToCalendar() => ToCalendar(Options.Today.ToDateTime(TimeOnly.MinValue));
-
     /// <summary>The same for a moment. A calendar takes a corrected event only from a later file.</summary>
     public string? ToCalendar(DateTime utcNow) => TermCalendar.Write(this, utcNow);
 

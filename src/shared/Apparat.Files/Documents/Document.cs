@@ -4,7 +4,7 @@ namespace Apparat.Files;
 /// <param name="FileName">The name under which it was read; of several files, the first.</param>
 /// <param name="Title">Its own title, or else the file name without its ending.</param>
 /// <param name="Clauses">Every paragraph, list item and table row that has text, in order.</param>
-public sealed record Document(string FileName, string Title, IReadOnlyList<DocumentClause> Clauses)
+internal sealed record Document(string FileName, string Title, IReadOnlyList<DocumentClause> Clauses)
 {
     /// <summary>What a user should know of how it was read, such as that tracked changes count as accepted.</summary>
     public IReadOnlyList<string> Notices { get; init; } = [];
@@ -29,13 +29,13 @@ public sealed record Document(string FileName, string Title, IReadOnlyList<Docum
 }
 
 /// <summary>A file to read. Its name may include folders.</summary>
-public sealed record DocumentSource(string FileName, byte[] Bytes);
+internal sealed record DocumentSource(string FileName, byte[] Bytes);
 
 /// <summary>Pages, or another part of a file, that could not be read.</summary>
 /// <param name="FileName">The file.</param>
 /// <param name="Pages">From 1. Empty where the format has no pages.</param>
 /// <param name="Notice">What was not read, why, and what to do. It is also among <see cref="Document.Notices"/>.</param>
-public sealed record UnreadPart(string FileName, IReadOnlyList<int> Pages, string Notice);
+internal sealed record UnreadPart(string FileName, IReadOnlyList<int> Pages, string Notice);
 
 /// <summary>One paragraph, list item or table row.</summary>
 /// <param name="Number">
@@ -48,7 +48,7 @@ public sealed record UnreadPart(string FileName, IReadOnlyList<int> Pages, strin
 /// <param name="Place">Where it begins.</param>
 /// <param name="Sentences">Its sentences; at least one.</param>
 /// <param name="IsNote">Whether it is no rule: a note, an example, a comment, or repealed or merely proposed text.</param>
-public sealed record DocumentClause(
+internal sealed record DocumentClause(
     string Number,
     IReadOnlyList<string> Headings,
     string Text,
@@ -81,7 +81,7 @@ public sealed record DocumentClause(
 /// <param name="LeadIn">
 /// For the first sentence of a list item, the sentence that opens the list ("The Board may:"), which may have a lead-in too.
 /// </param>
-public sealed record DocumentSentence(string Id, string Text, DocumentPlace Place, DocumentSentence? LeadIn = null)
+internal sealed record DocumentSentence(string Id, string Text, DocumentPlace Place, DocumentSentence? LeadIn = null)
 {
     /// <summary>Whether its words come from text recognition (OCR), which can misread a number.</summary>
     public bool IsRecognised { get; init; }
@@ -90,4 +90,4 @@ public sealed record DocumentSentence(string Id, string Text, DocumentPlace Plac
 /// <summary>A place in a document.</summary>
 /// <param name="Line">From 1: the line of a text file or of a PDF page, or the paragraph of a Word file.</param>
 /// <param name="Page">From 1: the page of a PDF. Otherwise 0.</param>
-public readonly record struct DocumentPlace(int Line, int Page = 0);
+internal readonly record struct DocumentPlace(int Line, int Page = 0);

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Apparat.Files;
 
 /// <summary>Reads the files of word processors, PDF, HTML, Markdown, LaTeX, reStructuredText and text. It opens no other file and no address.</summary>
-public static partial class DocumentReader
+internal static partial class DocumentReader
 {
     /// <summary>The largest Word or PDF file, in bytes. Text files have the limit of <see cref="TextFile"/>.</summary>
     public const int MostBytes = 64 << 20;
@@ -61,7 +61,6 @@ public static partial class DocumentReader
         CancellationToken cancel
     )
     {
-        ArgumentNullException.ThrowIfNull(files);
         ArgumentOutOfRangeException.ThrowIfZero(files.Count);
         var parts = new List<Document>();
         foreach (var file in files)
@@ -113,8 +112,6 @@ public static partial class DocumentReader
     )
     {
         var (fileName, bytes) = file;
-        ArgumentNullException.ThrowIfNull(bytes);
-        ArgumentNullException.ThrowIfNull(fileName);
         var extraction = new ExtractedLineCollector(fileName, cancel)
         {
             Programs = programs,

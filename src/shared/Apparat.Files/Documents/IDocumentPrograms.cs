@@ -5,7 +5,7 @@ namespace Apparat.Files;
 /// Each method gives null if its program is not installed, and no bytes if the program cannot read the file. If the program lacks something
 /// else, it throws an <see cref="IOException"/> whose message is the advice, such as "install its English data".
 /// </remarks>
-public interface IDocumentPrograms
+internal interface IDocumentPrograms
 {
     /// <summary>Turns an old Word file (.doc) into a .docx file.</summary>
     /// <exception cref="TimeoutException">It took too long.</exception>

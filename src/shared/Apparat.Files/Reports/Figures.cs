@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 
 namespace Apparat.Files;
@@ -7,8 +6,7 @@ namespace Apparat.Files;
 /// Number text: numbers as reports print them, the same in every language and place: how often something happens in percent, differences
 /// in percentage points.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Figures
+internal static class Figures
 {
     private static readonly string[] Formats = ["0", "0.0", "0.00"];
 
@@ -37,7 +35,6 @@ public static class Figures
     /// <summary>The same with half the width of the interval instead of its ends: <c>26 ±5</c>.</summary>
     public static string HundredthsShort(Estimate value)
     {
-        ArgumentNullException.ThrowIfNull(value);
         if (!value.IsDefined)
             return "-";
         var format = Format(value);
@@ -55,7 +52,6 @@ public static class Figures
     /// <summary>The same without "in": <c>26% of runs (21 to 30%)</c>.</summary>
     public static string Runs(Estimate value, string interval = "")
     {
-        ArgumentNullException.ThrowIfNull(value);
         if (!value.IsDefined)
             return "an unknown part of the runs";
         if (value.Kind == IntervalKind.Wilson && value.Value <= 0)
@@ -71,7 +67,6 @@ public static class Figures
     /// <summary>A difference of two probabilities in a sentence: <c>26 percentage points (21 to 30)</c>.</summary>
     public static string OfHundred(Estimate value)
     {
-        ArgumentNullException.ThrowIfNull(value);
         if (!value.IsDefined)
             return "not defined";
         var format = Format(value);
@@ -85,7 +80,6 @@ public static class Figures
     /// <summary>A part of a whole in a sentence: <c>26% (21 to 30%)</c>.</summary>
     public static string Percent(Estimate value)
     {
-        ArgumentNullException.ThrowIfNull(value);
         if (!value.IsDefined)
             return "not defined";
         var format = Format(value);

@@ -30,13 +30,13 @@ public sealed record Section(string Id, string Heading, ImmutableArray<ReportBlo
 public abstract record ReportBlock;
 
 /// <summary>Running text.</summary>
-public sealed record Paragraph(string Text) : ReportBlock;
+internal sealed record Paragraph(string Text) : ReportBlock;
 
 /// <summary>A list.</summary>
-public sealed record Items(ImmutableArray<string> Texts) : ReportBlock;
+internal sealed record Items(ImmutableArray<string> Texts) : ReportBlock;
 
 /// <summary>Why a callout stands out.</summary>
-public enum CalloutKind
+internal enum CalloutKind
 {
     /// <summary>A limit of the question.</summary>
     Scope,
@@ -52,17 +52,17 @@ public enum CalloutKind
 /// <param name="Kind">Why.</param>
 /// <param name="Text">What.</param>
 /// <param name="More">Why it matters or what to do; empty if the text says it.</param>
-public sealed record Callout(CalloutKind Kind, string Text, string More = "") : ReportBlock;
+internal sealed record Callout(CalloutKind Kind, string Text, string More = "") : ReportBlock;
 
 /// <summary>A column of a table.</summary>
 /// <param name="Heading">Its heading.</param>
 /// <param name="IsNumber">True for numbers, which are set to the right.</param>
-public sealed record TableColumn(string Heading, bool IsNumber = false);
+internal sealed record TableColumn(string Heading, bool IsNumber = false);
 
 /// <summary>A cell: text, or a number with its interval.</summary>
 /// <param name="Text">As printed.</param>
 /// <param name="Value">The number behind it; null for plain text.</param>
-public sealed record Cell(string Text, Estimate? Value = null)
+internal sealed record Cell(string Text, Estimate? Value = null)
 {
     /// <summary>A cell of plain text.</summary>
     public static implicit operator Cell(string text) => new(text);
@@ -77,16 +77,16 @@ public sealed record Cell(string Text, Estimate? Value = null)
 /// <param name="Caption">What it shows.</param>
 /// <param name="Columns">Its columns.</param>
 /// <param name="Rows">Its rows, each with a cell a column.</param>
-public sealed record Table(string Caption, ImmutableArray<TableColumn> Columns, ImmutableArray<ImmutableArray<Cell>> Rows) : ReportBlock;
+internal sealed record Table(string Caption, ImmutableArray<TableColumn> Columns, ImmutableArray<ImmutableArray<Cell>> Rows) : ReportBlock;
 
 /// <summary>What most readers skip and some look up. Pages fold it away, other forms show it.</summary>
 /// <param name="Summary">What is inside, in a line.</param>
 /// <param name="Blocks">What is inside.</param>
 /// <param name="Printed">Whether it is unfolded in print.</param>
-public sealed record Folded(string Summary, ImmutableArray<ReportBlock> Blocks, bool Printed = false) : ReportBlock;
+internal sealed record Folded(string Summary, ImmutableArray<ReportBlock> Blocks, bool Printed = false) : ReportBlock;
 
 /// <summary>A picture of numbers. It always carries them as a table too.</summary>
-public abstract record Chart : ReportBlock
+internal abstract record Chart : ReportBlock
 {
     /// <summary>What it shows, in a line above it.</summary>
     public required string Title { get; init; }

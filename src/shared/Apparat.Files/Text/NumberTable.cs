@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Text;
 
 namespace Apparat.Files;
 
 /// <summary>A large table that is read as columns of numbers. Yes and no count as 1 and 0, and 30% as 0.3.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class NumberTable
+internal sealed class NumberTable
 {
     /// <summary>The largest file that is read.</summary>
     public const int MostBytes = 128 << 20;
@@ -24,7 +22,6 @@ public sealed class NumberTable
     /// <summary>Reads a table; null, with a diagnostic, if it is none.</summary>
     public static NumberTable? Read(string file, ReadOnlySpan<byte> bytes, Diagnostics diagnostics)
     {
-        ArgumentNullException.ThrowIfNull(diagnostics);
         if (bytes.Length > MostBytes)
         {
             diagnostics.Error(
@@ -65,7 +62,6 @@ public sealed class NumberTable
     /// <summary>The numbers of a column; null, with a diagnostic about the first cell that is none.</summary>
     public double[]? Numbers(int column, Diagnostics diagnostics)
     {
-        ArgumentNullException.ThrowIfNull(diagnostics);
         if (_text is null)
             return _plain![column];
         var numbers = new double[_text.Rows.Length];

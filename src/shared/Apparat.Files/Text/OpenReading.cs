@@ -4,12 +4,12 @@ namespace Apparat.Files;
 /// <param name="Place">The first such place.</param>
 /// <param name="Question">What is open, in a sentence.</param>
 /// <param name="Readings">What it can mean, by the name that settles it.</param>
-public sealed record OpenReading(SourceSpan Place, string Question, ImmutableArray<PossibleReading> Readings);
+internal sealed record OpenReading(SourceSpan Place, string Question, ImmutableArray<PossibleReading> Readings);
 
 /// <summary>One way to read what is open.</summary>
 /// <param name="Name">What settles it, in the file or on the command line, such as <c>day-first</c>.</param>
 /// <param name="Meaning">What the place then says, such as "3 April 1960".</param>
-public sealed record PossibleReading(string Name, string Meaning);
+internal sealed record PossibleReading(string Name, string Meaning);
 
 /// <summary>
 /// Settles ambiguous input: by a line in the file, by an option, or by asking the user. If none applies, it is an error that lists the
@@ -18,7 +18,7 @@ public sealed record PossibleReading(string Name, string Meaning);
 /// <param name="given">Names of readings, for every file.</param>
 /// <param name="ask">Asks somebody, and gives the name of a reading; null for no answer.</param>
 /// <param name="tell">Told how something was read that could have been read otherwise.</param>
-public sealed class ReadingChoices(IEnumerable<string> given, Func<OpenReading, string?>? ask = null, Action<string>? tell = null)
+internal sealed class ReadingChoices(IEnumerable<string> given, Func<OpenReading, string?>? ask = null, Action<string>? tell = null)
 {
     /// <summary>The names there are.</summary>
     public static ImmutableArray<string> Names { get; } =

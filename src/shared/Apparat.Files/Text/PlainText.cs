@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Text;
 using ADRaffy.ENSNormalize;
@@ -6,8 +5,7 @@ using ADRaffy.ENSNormalize;
 namespace Apparat.Files;
 
 /// <summary>Normalises invisible differences in text: composed letters, kinds of spaces and line ends, zero-width marks.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PlainText
+internal static class PlainText
 {
     // Joiners matter in the scripts from Arabic on and in pictures, and are left over elsewhere.
     private const char FirstJoined = '\u0600';
@@ -15,7 +13,6 @@ public static class PlainText
     /// <summary>The same text in the signs that a keyboard would give.</summary>
     public static string Of(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         if (!text.AsSpan().ContainsAnyExceptInRange(' ', '~'))
             return text;
         var plain = new StringBuilder(text.Length);

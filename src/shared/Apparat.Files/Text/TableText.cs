@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using System.Text;
 
 namespace Apparat.Files;
 
 /// <summary>Reads every table, with any separator, any spelling of the headings, and titles or notes around the rows.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TableText
+internal sealed class TableText
 {
     // A title, a few lines about an export, empty rows: the headings stand below them.
     private const int RowsAboveHeadings = 30;
@@ -76,9 +74,6 @@ public sealed class TableText
     /// <param name="needed">Headings it must have, in any letter case. Without any, the first row of words is the one of headings.</param>
     public static TableText? Read(string file, string text, Diagnostics diagnostics, params IReadOnlyList<string> needed)
     {
-        ArgumentNullException.ThrowIfNull(text);
-        ArgumentNullException.ThrowIfNull(diagnostics);
-        ArgumentNullException.ThrowIfNull(needed);
         var stated = Stated(text);
         var tried = (stated is { } one ? [one] : Separators)
             .Select(s => Headed(text, s, needed))

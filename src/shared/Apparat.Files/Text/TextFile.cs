@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using System.Text;
 
 namespace Apparat.Files;
 
 /// <summary>Reads every text file into one form, whichever program saved it: line feeds, plain spaces and composed letters.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class TextFile
+internal static class TextFile
 {
     /// <summary>The largest file that is read, in bytes.</summary>
     public const int MostBytes = 8 << 20;
@@ -23,7 +21,6 @@ public static class TextFile
     /// <summary>The text of a file; null, with a diagnostic, if it is too long or no text. A warning tells if its letters had to be guessed.</summary>
     public static string? Read(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics)
     {
-        ArgumentNullException.ThrowIfNull(diagnostics);
         if (bytes.Length > MostBytes)
         {
             diagnostics.Error(

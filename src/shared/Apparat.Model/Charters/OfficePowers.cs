@@ -1,13 +1,12 @@
 namespace Apparat.Model;
 
 /// <summary>The powers of an office: the provisions whose actor is the office or the body it heads.</summary>
-public static class OfficePowers
+internal static class OfficePowers
 {
     /// <summary>The powers of the office the scenario asks about, by provision name in the order of the charter.</summary>
     /// <exception cref="ArgumentException">The scenario has no question.</exception>
     public static ImmutableArray<string> Of(Scenario scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         var question = scenario.Question ?? throw new ArgumentException("The scenario has no question.", nameof(scenario));
         return Of(scenario.Charter, question.Office);
     }
@@ -15,7 +14,6 @@ public static class OfficePowers
     /// <summary>The powers of an office, by provision name in the order of the charter. A tail is a provision of its own.</summary>
     public static ImmutableArray<string> Of(Charter charter, OrganId office)
     {
-        ArgumentNullException.ThrowIfNull(charter);
         var body = charter[office].OfficeOf;
         return [.. charter.Provisions.Where(p => Actors(p.Clause, p.Provision).Any(a => a == office || a == body)).Select(p => p.Name)];
     }

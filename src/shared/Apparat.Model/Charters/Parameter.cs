@@ -26,7 +26,7 @@ public sealed record Parameter(string Name, Distribution Prior, string Unit, str
     public static Parameter One { get; } = Share("one", new Fixed(1), "declared");
 
     /// <summary>Where in its prior a run draws it, from 0 to 1.</summary>
-    public double QuantileIn(Chance run) => run.Unit(Draw, Key, 0);
+    internal double QuantileIn(Chance run) => run.Unit(Draw, Key, 0);
 
     /// <summary>The share in [0,1] of its uses in which a provision really decides; in the others its reference does.</summary>
     public static Parameter Share(string name, Distribution prior, string source) =>

@@ -31,7 +31,7 @@ public readonly record struct Quantity(int Number, int OutOf = 0, bool MoreThan 
 /// <summary>A share that has no name of its own: 55%, five sixths.</summary>
 /// <param name="Number">The numerator.</param>
 /// <param name="OutOf">The denominator.</param>
-public readonly record struct Ratio(int Number, int OutOf)
+internal readonly record struct Ratio(int Number, int OutOf)
 {
     /// <summary>As a number from 0 to 1.</summary>
     public double ToDouble() => (double)Number / OutOf;
@@ -40,7 +40,7 @@ public readonly record struct Ratio(int Number, int OutOf)
 /// <summary>Some members of a body who act together: 25 Members, one third of Board.</summary>
 /// <param name="Quantity">How many.</param>
 /// <param name="Of">Of which body.</param>
-public readonly record struct Portion(Quantity Quantity, OrganId Of)
+internal readonly record struct Portion(Quantity Quantity, OrganId Of)
 {
     /// <summary>
     /// The same of those who meet: "a majority of members" is a quorum of the Board by members of the Board, and not by those of the association.
@@ -115,14 +115,14 @@ public readonly record struct AttributeId(string Name)
 public sealed record SharedAttribute(AttributeId Id, ImmutableArray<string> Values);
 
 /// <summary>Words of a document that Apparat keeps and shows, but does not interpret.</summary>
-public readonly record struct Quotation(string Text)
+internal readonly record struct Quotation(string Text)
 {
     /// <summary>The words in quotes.</summary>
     public override string ToString() => $"\"{Text}\"";
 }
 
 /// <summary>Counts whole years from a day, as ages are counted.</summary>
-public static class Anniversary
+internal static class Anniversary
 {
     /// <summary>The day a given number of years later; the last day of the calendar if it lies beyond.</summary>
     public static DateOnly Of(DateOnly day, int years) =>

@@ -1,7 +1,7 @@
 namespace Apparat.Model;
 
 /// <summary>What a claim is about.</summary>
-public enum ClaimKind
+internal enum ClaimKind
 {
     /// <summary>What was so or happened: the record answers.</summary>
     Fact,
@@ -14,31 +14,28 @@ public enum ClaimKind
 /// <param name="Assertion">What is asserted.</param>
 /// <param name="IsDenied">True if its opposite is asserted.</param>
 /// <param name="Text">As it is written.</param>
-public sealed record Saying(Assertion Assertion, bool IsDenied, string Text)
+internal sealed record Saying(Assertion Assertion, bool IsDenied, string Text)
 {
     /// <summary>What the record makes of it.</summary>
     public Judgement Judge(DatedRecord record) => IsDenied ? Assertion.Judge(record).Denied : Assertion.Judge(record);
 
     /// <summary>Whether the two cannot both be true, whatever the record says.</summary>
-    public bool Excludes(Saying other)
-    {
-        ArgumentNullException.ThrowIfNull(other);
-        return (IsDenied, other.IsDenied) switch
+    public bool Excludes(Saying other) =>
+        (IsDenied, other.IsDenied) switch
         {
             (false, true) => Assertion.Implies(other.Assertion),
             (true, false) => other.Assertion.Implies(Assertion),
             _ => false,
         };
-    }
 }
 
 /// <summary>One way to understand a claim: assertions that must all hold.</summary>
 /// <param name="Name">The way, for example "by title"; empty if there is only one.</param>
 /// <param name="Sayings">What it asserts.</param>
-public sealed record Reading(string Name, ImmutableArray<Saying> Sayings);
+internal sealed record Reading(string Name, ImmutableArray<Saying> Sayings);
 
 /// <summary>A published claim. It has no verdict of its own: that is worked out from the record every time.</summary>
-public sealed record Claim
+internal sealed record Claim
 {
     /// <summary>A short name.</summary>
     public required string Id { get; init; }
@@ -82,7 +79,7 @@ public sealed record Claim
 /// <param name="Note">What to add.</param>
 /// <param name="Of">The file of the scenario whose mechanisms it switches; empty for that of the case.</param>
 /// <param name="Span">Where it is written.</param>
-public sealed record PopularAccount(
+internal sealed record PopularAccount(
     string Id,
     string Words,
     ImmutableArray<string> Claims,

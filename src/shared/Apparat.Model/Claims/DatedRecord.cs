@@ -59,7 +59,7 @@ public sealed record RecordedFact(Stretch? When, string Text, Grounds Grounds);
 /// <param name="Covered">The days over which the record names every holder, so that who is not named did not hold it; null if there are none.</param>
 /// <param name="ChosenBy">Who fills it; empty if not recorded.</param>
 /// <param name="Grounds">What stands behind this.</param>
-public sealed record OfficeEntry(
+internal sealed record OfficeEntry(
     string Name,
     bool Single,
     DateOnly? Created,
@@ -74,7 +74,7 @@ public sealed record OfficeEntry(
 /// <param name="From">First day.</param>
 /// <param name="Until">First day out of it; null if the record does not see them leave.</param>
 /// <param name="Grounds">What stands behind this.</param>
-public sealed record Holding(PersonId Person, OrganId Office, DateOnly From, DateOnly? Until, Grounds Grounds)
+internal sealed record Holding(PersonId Person, OrganId Office, DateOnly From, DateOnly? Until, Grounds Grounds)
 {
     /// <summary>Where they are not seen to leave, the last day for which they are known to have been there.</summary>
     public DateOnly SeenUntil { get; init; } = DateOnly.MaxValue;
@@ -88,10 +88,10 @@ public sealed record Holding(PersonId Person, OrganId Office, DateOnly From, Dat
 /// <param name="Born">Day of birth; null if not recorded.</param>
 /// <param name="Died">Day of death; null if not recorded.</param>
 /// <param name="Grounds">What stands behind this.</param>
-public sealed record Life(PersonId Person, DateOnly? Born, DateOnly? Died, Grounds Grounds);
+internal sealed record Life(PersonId Person, DateOnly? Born, DateOnly? Died, Grounds Grounds);
 
 /// <summary>What a row says of an act.</summary>
-public enum Happened
+internal enum Happened
 {
     /// <summary>That it happened.</summary>
     Yes,
@@ -112,7 +112,7 @@ public enum Happened
 /// <param name="When">The days it may have been.</param>
 /// <param name="Happened">Whether the row says that it happened.</param>
 /// <param name="Grounds">What stands behind this.</param>
-public sealed record ActEntry(
+internal sealed record ActEntry(
     string Id,
     ActId Act,
     ImmutableArray<SubjectId> Subjects,
@@ -128,7 +128,7 @@ public sealed record ActEntry(
 /// <param name="Value">The number.</param>
 /// <param name="When">Over which days.</param>
 /// <param name="Grounds">What stands behind this.</param>
-public sealed record CountEntry(CountId Count, double Value, Stretch When, Grounds Grounds);
+internal sealed record CountEntry(CountId Count, double Value, Stretch When, Grounds Grounds);
 
 /// <summary>A division.</summary>
 /// <param name="Vote">The question.</param>
@@ -138,16 +138,16 @@ public sealed record CountEntry(CountId Count, double Value, Stretch When, Groun
 /// <param name="Against">Votes against; null if not recorded.</param>
 /// <param name="Abstained">Abstentions; null if not recorded.</param>
 /// <param name="Grounds">What stands behind this.</param>
-public sealed record VoteEntry(VoteId Vote, DateOnly Day, string Body, int? For, int? Against, int? Abstained, Grounds Grounds);
+internal sealed record VoteEntry(VoteId Vote, DateOnly Day, string Body, int? For, int? Against, int? Abstained, Grounds Grounds);
 
 /// <summary>An event.</summary>
 /// <param name="Event">Its title.</param>
 /// <param name="When">The days it may have been.</param>
 /// <param name="Grounds">What stands behind this, its detail as the note.</param>
-public sealed record EventEntry(EventId Event, Stretch When, Grounds Grounds);
+internal sealed record EventEntry(EventId Event, Stretch When, Grounds Grounds);
 
 /// <summary>What is recorded of a case, row by row with sources: what claims are held to. No run of the model ever sees it.</summary>
-public sealed record DatedRecord
+internal sealed record DatedRecord
 {
     /// <summary>The people it names.</summary>
     public ImmutableArray<string> People { get; init; } = [];
@@ -196,9 +196,6 @@ public sealed record DatedRecord
         subject.Index < People.Length ? People[subject.Index]
         : subject.Index < People.Length + Offices.Length ? Offices[subject.Index - People.Length].Name
         : Others[subject.Index - People.Length - Offices.Length];
-
-    /// <summary>A person as a subject.</summary>
-    public static SubjectId Subject(PersonId person) => new(person.Index);
 
     /// <summary>An office as a subject.</summary>
     public SubjectId Subject(OrganId office) => new(People.Length + office.Index);

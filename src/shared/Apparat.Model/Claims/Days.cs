@@ -28,7 +28,7 @@ public readonly record struct Stretch(DateOnly From, DateOnly Until)
 }
 
 /// <summary>How a sentence places itself in time.</summary>
-public enum DaysWord
+internal enum DaysWord
 {
     /// <summary>On some day of the stretch.</summary>
     In,
@@ -62,7 +62,7 @@ public enum DaysWord
 /// <param name="Word">How.</param>
 /// <param name="First">The stretch named, or the first of two.</param>
 /// <param name="Last">The second of two; null if there is one.</param>
-public sealed record Days(DaysWord Word, Stretch First, Stretch? Last = null)
+internal sealed record Days(DaysWord Word, Stretch First, Stretch? Last = null)
 {
     /// <summary>The days on which something that takes a day may have happened.</summary>
     public Stretch Window =>

@@ -1,7 +1,7 @@
 namespace Apparat.Model;
 
 /// <summary>What a record makes of an assertion.</summary>
-public enum Truth
+internal enum Truth
 {
     /// <summary>It holds.</summary>
     Holds,
@@ -20,7 +20,7 @@ public enum Truth
 /// <param name="Truth">Whether it holds.</param>
 /// <param name="For">Rows that speak for it.</param>
 /// <param name="Against">Rows that speak against it.</param>
-public sealed record Judgement(Truth Truth, ImmutableArray<RecordedFact> For, ImmutableArray<RecordedFact> Against)
+internal sealed record Judgement(Truth Truth, ImmutableArray<RecordedFact> For, ImmutableArray<RecordedFact> Against)
 {
     /// <summary>The record does not say.</summary>
     public static Judgement Nothing { get; } = new(Truth.Unknown, [], []);

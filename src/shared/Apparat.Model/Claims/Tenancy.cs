@@ -1,7 +1,7 @@
 namespace Apparat.Model;
 
 /// <summary>One person and one office in a record: when they held it, and when it is known that they did not.</summary>
-public sealed class Tenancy
+internal sealed class Tenancy
 {
     private readonly DatedRecord _record;
     private readonly PersonId _person;
@@ -10,7 +10,6 @@ public sealed class Tenancy
     /// <summary>Looks a person up in an office.</summary>
     public Tenancy(DatedRecord record, PersonId person, OrganId office)
     {
-        ArgumentNullException.ThrowIfNull(record);
         (_record, _person, _office) = (record, person, office);
         Rows = [.. record.Holdings.Where(h => h.Person == person && h.Office == office).OrderBy(h => h.From)];
         Spells = Joined(Rows.Select(h => h.Days));

@@ -9,6 +9,6 @@ public sealed record WrittenDates(Stretch Start, Stretch? End)
     public bool IsStartUnknown => Start.From == DateOnly.MinValue;
 
     /// <summary>Whether a date is too rough to say if it lies in some days.</summary>
-    public static bool LeavesOpen(Stretch? date, Days? days) =>
+    internal static bool LeavesOpen(Stretch? date, Days? days) =>
         date is { } rough && days is not null && days.Window.Meets(rough) && !days.Window.Contains(rough);
 }

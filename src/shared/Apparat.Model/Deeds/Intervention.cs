@@ -93,14 +93,11 @@ public sealed record Intervention(InterventionKind Kind, PersonId Person, DateOn
 }
 
 /// <summary>A deed of the scenario is left out, so that the model decides what the person does.</summary>
-public sealed record OmitDeed(Intervention Deed) : Amendment
+internal sealed record OmitDeed(Intervention Deed) : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario) => scenario with { Deeds = scenario.Deeds.Remove(Deed) };
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) => $"{Deed.Describe(scenario)} does not happen";
 
-    /// <inheritdoc/>
     public override string InWords(Scenario scenario) => $"without {Deed.InWords(scenario)}";
 }

@@ -1,7 +1,7 @@
 namespace Apparat.Model;
 
 /// <summary>The verb by which a deed names the motions of a power: "moves to <i>censure</i> Ada".</summary>
-public static class MotionVerb
+internal static class MotionVerb
 {
     /// <summary>The verb of all powers that take a seat away.</summary>
     public const string Remove = "remove";
@@ -12,7 +12,6 @@ public static class MotionVerb
     /// </summary>
     public static string? Of(Rule rule, IReadOnlyList<Organ> organs)
     {
-        ArgumentNullException.ThrowIfNull(organs);
         if (rule is not Power power || organs[power.Holder.Index].IsOffice)
             return null;
         var effects = rule.AllEffects().Select(e => e.Effect).ToList();

@@ -1,7 +1,7 @@
 namespace Apparat.Model;
 
 /// <summary>The what-ifs that people ask about one case, in their own words.</summary>
-public sealed record Phrasebook
+internal sealed record Phrasebook
 {
     /// <summary>Questions that the model can play.</summary>
     public ImmutableArray<KnownQuestion> Questions { get; init; } = [];
@@ -21,7 +21,7 @@ public sealed record Phrasebook
 /// <param name="Patterns">Other wordings.</param>
 /// <param name="Change">The change, as <c>--with</c> takes it.</param>
 /// <param name="Played">How the model plays it, in a sentence or two.</param>
-public sealed record KnownQuestion(string Question, ImmutableArray<string> Patterns, string Change, string Played);
+internal sealed record KnownQuestion(string Question, ImmutableArray<string> Patterns, string Change, string Played);
 
 /// <summary>The answer to any question that cannot be played and has one of some words.</summary>
-public sealed record MissingTopic(string Answer, ImmutableArray<string> Words);
+internal sealed record MissingTopic(string Answer, ImmutableArray<string> Words);

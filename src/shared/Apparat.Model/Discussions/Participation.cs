@@ -4,7 +4,7 @@ namespace Apparat.Model;
 /// How a named person takes part in a discussion. It has no effect alone: all sentences with one <see cref="Forum"/> make one
 /// <see cref="Discussion"/>.
 /// </summary>
-public abstract record Participation : OpinionRule
+internal abstract record Participation : OpinionRule
 {
     /// <summary>Names the discussion. Discussions are held in the order of these names.</summary>
     public abstract string Forum(Scenario scenario);
@@ -26,10 +26,8 @@ public abstract record Participation : OpinionRule
             .OrderBy(g => g.Key, StringComparer.Ordinal)
             .Select(g => g.ToArray());
 
-    /// <inheritdoc/>
     public override bool Replaces(Word other) => base.Replaces(other) && People().SequenceEqual(((Participation)other).People());
 
-    /// <inheritdoc/>
     public sealed override void Drift(
         Situation now,
         ReadOnlySpan<PersonId> people,
@@ -40,7 +38,7 @@ public abstract record Participation : OpinionRule
 }
 
 /// <summary>Named people who move one another's positions, one round a month. It may keep space to work in, but remembers nothing.</summary>
-public abstract class Discussion
+internal abstract class Discussion
 {
     /// <summary>Holds one round on one issue.</summary>
     /// <param name="issue">Its number, from 0.</param>

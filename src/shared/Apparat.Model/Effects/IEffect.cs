@@ -7,5 +7,5 @@ namespace Apparat.Model.Effects;
 public interface IEffect;
 
 /// <summary>An effect with the rule or qualifier that states it, and with which it is struck.</summary>
-public readonly record struct Stated<TEffect>(TEffect Effect, Provision By)
+internal readonly record struct Stated<TEffect>(TEffect Effect, Provision By)
     where TEffect : IEffect;

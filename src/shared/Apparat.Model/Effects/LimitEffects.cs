@@ -14,28 +14,28 @@ public sealed record Qualification(ImmutableArray<OrganId> Organs, SeatTest MayT
 }
 
 /// <summary>Taking a seat of one of these bodies can cost a person the seat in another.</summary>
-public sealed record SeatGivenUp(ImmutableArray<OrganId> Organs, Func<WorldView, PersonId, OrganId, OrganId?> Of) : IEffect;
+internal sealed record SeatGivenUp(ImmutableArray<OrganId> Organs, Func<WorldView, PersonId, OrganId, OrganId?> Of) : IEffect;
 
 /// <summary>Leaving a body costs a person these posts too.</summary>
-public sealed record DependentPosts(OrganId Body, ImmutableArray<OrganId> Posts) : IEffect;
+internal sealed record DependentPosts(OrganId Body, ImmutableArray<OrganId> Posts) : IEffect;
 
 /// <summary>The engine must remember who has served in a body, and for how many terms.</summary>
-public sealed record ServiceRecord(OrganId Organ) : IEffect;
+internal sealed record ServiceRecord(OrganId Organ) : IEffect;
 
 /// <summary>A term that was begun late counts only from some length on.</summary>
-public sealed record PartialTerms(OrganId Organ, Func<WorldView, OrganId, Period?> Shortest) : IEffect;
+internal sealed record PartialTerms(OrganId Organ, Func<WorldView, OrganId, Period?> Shortest) : IEffect;
 
 /// <summary>New members wait for their vote.</summary>
-public sealed record VotingWait(OrganId Members, Period Length) : IEffect;
+internal sealed record VotingWait(OrganId Members, Period Length) : IEffect;
 
 /// <summary>Members who stay away may have others vote for them.</summary>
-public sealed record ProxyVoting(OrganId Members, Func<WorldView, OrganId, ProxyTerms?> Terms) : IEffect;
+internal sealed record ProxyVoting(OrganId Members, Func<WorldView, OrganId, ProxyTerms?> Terms) : IEffect;
 
 /// <summary>The members of a body attend without a vote.</summary>
-public sealed record NoVote(OrganId Members) : IEffect;
+internal sealed record NoVote(OrganId Members) : IEffect;
 
 /// <summary>If the holder of an office is chosen for a title, it goes to one of their clients.</summary>
-public sealed record TitleForClient(OrganId Office, OrganId Title) : IEffect;
+internal sealed record TitleForClient(OrganId Office, OrganId Title) : IEffect;
 
 /// <summary>Nobody raises an issue before a day.</summary>
-public sealed record IssueOpening(IssueId Issue, DateOnly Day) : IEffect;
+internal sealed record IssueOpening(IssueId Issue, DateOnly Day) : IEffect;

@@ -7,10 +7,10 @@ public delegate Phrase MotionWording(Situation now, in Move move);
 public delegate void MotionResult(in Move move, WorldEdit edit);
 
 /// <summary>The log-odds added to every vote for a motion.</summary>
-public delegate double MotionBias(Situation now, in Move move);
+internal delegate double MotionBias(Situation now, in Move move);
 
 /// <summary>The probability that a due meeting is put off for a month, after some months of waiting.</summary>
-public delegate double MeetingDelay(Situation now, OrganId meeting, double waited);
+internal delegate double MeetingDelay(Situation now, OrganId meeting, double waited);
 
 /// <summary>The holder votes on motions. Without a way to propose them, only the engine raises them.</summary>
 public sealed record MotionRight(Action<Situation, MoveList>? Propose, MotionWording Wording, MotionResult CarryOut) : IEffect
@@ -28,46 +28,46 @@ public sealed record MotionRight(Action<Situation, MoveList>? Propose, MotionWor
 }
 
 /// <summary>Its motions may be raised at every meeting, before the contested ones.</summary>
-public sealed record RegularItem : IEffect;
+internal sealed record RegularItem : IEffect;
 
 /// <summary>When the power has nothing to do, and is passed over.</summary>
-public sealed record IdleWhen(Func<Situation, bool> Holds) : IEffect;
+internal sealed record IdleWhen(Func<Situation, bool> Holds) : IEffect;
 
 /// <summary>When the matter must be decided, whether anybody wants to raise it or not.</summary>
-public sealed record DueWhen(Func<Situation, bool> Holds) : IEffect;
+internal sealed record DueWhen(Func<Situation, bool> Holds) : IEffect;
 
 /// <summary>What happens when the matter was due and no motion passed.</summary>
-public sealed record DefaultOutcome(Action<Situation, WorldEdit> Happen) : IEffect;
+internal sealed record DefaultOutcome(Action<Situation, WorldEdit> Happen) : IEffect;
 
 /// <summary>What the holder does every turn without a vote. Slow work, on opinions and membership, comes last.</summary>
-public sealed record RoutineWork(Action<Routine> Work, bool IsSlow = false) : IEffect;
+internal sealed record RoutineWork(Action<Routine> Work, bool IsSlow = false) : IEffect;
 
 /// <summary>The clause sways every vote on some motions.</summary>
-public sealed record VoteBias(MotionBias LogOdds) : IEffect;
+internal sealed record VoteBias(MotionBias LogOdds) : IEffect;
 
 /// <summary>The holder must agree to anyone chosen for a body.</summary>
-public sealed record SeatConfirmation(OrganId Organ, Decision By) : IEffect;
+internal sealed record SeatConfirmation(OrganId Organ, Decision By) : IEffect;
 
 /// <summary>The holder picks the motions of the bodies whose agenda it holds.</summary>
-public sealed record AgendaControl : IEffect;
+internal sealed record AgendaControl : IEffect;
 
 /// <summary>A successful petition gets a meeting of its own.</summary>
-public sealed record VoteDeadline(Period Within) : IEffect;
+internal sealed record VoteDeadline(Period Within) : IEffect;
 
 /// <summary>The holder acts for an office while nobody there can.</summary>
-public sealed record DeputyFor(OrganId Office) : IEffect;
+internal sealed record DeputyFor(OrganId Office) : IEffect;
 
 /// <summary>The holder speaks for a person who cannot act, and gets this part of the loyalty to them each month. Chronicles tell of it.</summary>
-public sealed record DoorKeeping(PersonId Person, Parameter Rate) : IEffect;
+internal sealed record DoorKeeping(PersonId Person, Parameter Rate) : IEffect;
 
 /// <summary>The holder may put off the meetings of a body.</summary>
-public sealed record Postponement(OrganId Meeting, MeetingDelay Probability) : IEffect;
+internal sealed record Postponement(OrganId Meeting, MeetingDelay Probability) : IEffect;
 
 /// <summary>The weaker side of a vote may not organise.</summary>
-public sealed record FactionBan : IEffect;
+internal sealed record FactionBan : IEffect;
 
 /// <summary>The police obey the majority of a body.</summary>
 /// <param name="Body">The body.</param>
 /// <param name="Drift">The share of a condemned leader's ordinary supporters who fall away in a turn.</param>
 /// <param name="Exile">The probability in a turn that an expelled leader who has not recanted is exiled.</param>
-public sealed record PolicePower(OrganId Body, Parameter Drift, Parameter Exile) : IEffect;
+internal sealed record PolicePower(OrganId Body, Parameter Drift, Parameter Exile) : IEffect;

@@ -8,9 +8,8 @@ public abstract record SeatCheck : IEffect
 }
 
 /// <summary>Another body must agree. If days are given, it is asked only when it meets within them.</summary>
-public sealed record SeatConsent(Tail Qualifier, Decision By, int? Days) : SeatCheck
+internal sealed record SeatConsent(Tail Qualifier, Decision By, int? Days) : SeatCheck
 {
-    /// <inheritdoc/>
     public override bool Lets(Ballot ballot, Seat seat, PersonId chosen) =>
         !ballot.Decides(Qualifier, seat) || (Days is { } days && !ballot.MeetsWithin(By.Body, days)) || ballot.Agrees(By, seat, chosen);
 }

@@ -8,52 +8,45 @@ public abstract record SeatChoice : IEffect
 }
 
 /// <summary>A body votes. Most votes win, unless a qualifier asks for a majority; where that qualifier is not followed, a simple one is needed.</summary>
-public sealed record ChoiceByVote(OrganId Voters, Tail? Threshold = null, Majority? Needed = null) : SeatChoice
+internal sealed record ChoiceByVote(OrganId Voters, Tail? Threshold = null, Majority? Needed = null) : SeatChoice
 {
-    /// <inheritdoc/>
     public override PersonId Pick(Ballot ballot, Seat seat) =>
         ballot.Voted(Voters, seat, Threshold is null || ballot.Decides(Threshold, seat) ? Needed : Majority.Simple);
 }
 
 /// <summary>The holder of an office, or the head of a body, names the person.</summary>
-public sealed record ChoiceByHead(OrganId Maker) : SeatChoice
+internal sealed record ChoiceByHead(OrganId Maker) : SeatChoice
 {
-    /// <inheritdoc/>
     public override PersonId Pick(Ballot ballot, Seat seat) => ballot.Named(Maker, seat);
 }
 
 /// <summary>Each member of a body names the people for an equal part of the seats.</summary>
-public sealed record ChoiceByEachMember(OrganId Body) : SeatChoice
+internal sealed record ChoiceByEachMember(OrganId Body) : SeatChoice
 {
-    /// <inheritdoc/>
     public override PersonId Pick(Ballot ballot, Seat seat) => ballot.NamedByItsMember(Body, seat);
 }
 
 /// <summary>The members of a branch elect its leader.</summary>
-public sealed record ChoiceByBranch : SeatChoice
+internal sealed record ChoiceByBranch : SeatChoice
 {
-    /// <inheritdoc/>
     public override PersonId Pick(Ballot ballot, Seat seat) => ballot.ChosenByBranch(seat);
 }
 
 /// <summary>A lot is drawn among the eligible.</summary>
-public sealed record ChoiceByLot : SeatChoice
+internal sealed record ChoiceByLot : SeatChoice
 {
-    /// <inheritdoc/>
     public override PersonId Pick(Ballot ballot, Seat seat) => ballot.Lot(seat);
 }
 
 /// <summary>The longest-serving eligible member of a body takes the seat.</summary>
-public sealed record ChoiceBySeniority(OrganId Body) : SeatChoice
+internal sealed record ChoiceBySeniority(OrganId Body) : SeatChoice
 {
-    /// <inheritdoc/>
     public override PersonId Pick(Ballot ballot, Seat seat) => ballot.Senior(Body, seat);
 }
 
 /// <summary>A choice that is made only for the seats where a qualifier is followed.</summary>
-public sealed record ChoiceIfFollowed(Tail Qualifier, SeatChoice Choice) : SeatChoice
+internal sealed record ChoiceIfFollowed(Tail Qualifier, SeatChoice Choice) : SeatChoice
 {
-    /// <inheritdoc/>
     public override PersonId Pick(Ballot ballot, Seat seat) => ballot.Decides(Qualifier, seat) ? Choice.Pick(ballot, seat) : PersonId.None;
 }
 

@@ -8,16 +8,14 @@ public abstract record SeatFilling : IEffect
 }
 
 /// <summary>Branches send delegates, who follow their branch's leader as often as the provision is followed.</summary>
-public sealed record FillingByDelegates(OrganId Leaders, OrganId Body, Provision By, bool ByLot) : SeatFilling
+internal sealed record FillingByDelegates(OrganId Leaders, OrganId Body, Provision By, bool ByLot) : SeatFilling
 {
-    /// <inheritdoc/>
     public override void Fill(Ballot ballot) => ballot.Delegate(Leaders, Body, By, ByLot);
 }
 
 /// <summary>The holder of an office takes the first open seat.</summary>
-public sealed record FillingExOfficio(OrganId Office) : SeatFilling
+internal sealed record FillingExOfficio(OrganId Office) : SeatFilling
 {
-    /// <inheritdoc/>
     public override void Fill(Ballot ballot)
     {
         if (ballot.Open is [var seat, ..])

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Apparat.Model;
 
 /// <summary>Finds what was probably meant.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Nearest
+internal static class Nearest
 {
     /// <summary>The candidate with the fewest edits to a text, if that is few enough; null otherwise.</summary>
     public static string? To(string text, IEnumerable<string> candidates)

@@ -10,7 +10,7 @@ namespace Apparat.Model;
 /// <param name="HeldBy">The historians who hold it; empty for a yardstick nobody holds.</param>
 /// <param name="Source">Where they say so: keys of the bibliography.</param>
 /// <param name="Switches">The edits that make it of the complete model.</param>
-public sealed record Account(
+internal sealed record Account(
     string Id,
     string Title,
     string About,
@@ -27,4 +27,4 @@ public sealed record Account(
 /// <param name="Sentence">As its file has it.</param>
 /// <param name="Change">What it does.</param>
 /// <param name="Why">Why the account makes it; empty if that goes without saying.</param>
-public sealed record AccountSwitch(string Sentence, Amendment Change, string Why);
+internal sealed record AccountSwitch(string Sentence, Amendment Change, string Why);

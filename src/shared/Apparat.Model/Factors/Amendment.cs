@@ -19,16 +19,14 @@ public abstract record Amendment
 /// <param name="Provisions">Their names, as in <see cref="Charter.Provisions"/>.</param>
 /// <param name="Reference">Which reference, 0 for the first.</param>
 /// <param name="From">From which day; null for the first.</param>
-public sealed record Strike(ImmutableArray<string> Provisions, int Reference = 0, DateOnly? From = null) : Amendment
+internal sealed record Strike(ImmutableArray<string> Provisions, int Reference = 0, DateOnly? From = null) : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario) =>
         scenario with
         {
             Strikes = scenario.Strikes.SetItems(Provisions.Select(p => KeyValuePair.Create(p, new Struck(Reference, From)))),
         };
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario)
     {
         var names = string.Join(", ", Provisions);
@@ -41,10 +39,8 @@ public sealed record Strike(ImmutableArray<string> Provisions, int Reference = 0
         return $"{names} struck ({string.Join("; ", references)}){(From is { } day ? $" from {day:yyyy-MM-dd}" : "")}";
     }
 
-    /// <inheritdoc/>
     public override string InWords(Scenario scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         var replacements = Provisions
             .Select(p =>
                 scenario.Charter.Provisions.FirstOrDefault(x => x.Name == p).Provision?.Alternatives.ElementAtOrDefault(Reference)?.Name
@@ -59,25 +55,22 @@ public sealed record Strike(ImmutableArray<string> Provisions, int Reference = 0
 }
 
 /// <summary>Gives a parameter another value or prior.</summary>
-public sealed record SetParameter(string Parameter, Distribution Prior) : Amendment
+internal sealed record SetParameter(string Parameter, Distribution Prior) : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario) =>
         scenario with
         {
             Settings = scenario.Settings.SetItem(Parameter, new Setting(Prior, Citation.None)),
         };
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) => $"{Parameter} = {Prior}";
 }
 
 /// <summary>A dated event did not happen, or came later.</summary>
 /// <param name="Event">Its name.</param>
 /// <param name="LaterByMonths">Months of delay; null if it did not happen.</param>
-public sealed record ChangeEvent(string Event, int? LaterByMonths = null) : Amendment
+internal sealed record ChangeEvent(string Event, int? LaterByMonths = null) : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario) =>
         scenario with
         {
@@ -86,18 +79,15 @@ public sealed record ChangeEvent(string Event, int? LaterByMonths = null) : Amen
                 : [.. scenario.Events.Where(e => e.Name != Event)],
         };
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) =>
         LaterByMonths is { } months ? $"{Event} {months} months later" : $"{Event} did not happen";
 }
 
 /// <summary>Another holder for an office; see <see cref="HolderChange"/>.</summary>
-public sealed record ChangeHolder(HolderChange Change) : Amendment
+internal sealed record ChangeHolder(HolderChange Change) : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario) => scenario with { Holders = [.. scenario.Holders, Change] };
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) =>
         Change.OneOf.IsEmpty
             ? $"{scenario.Charter[Change.Office].Name} left empty"
@@ -105,12 +95,10 @@ public sealed record ChangeHolder(HolderChange Change) : Amendment
 }
 
 /// <summary>Other qualities for a person; see <see cref="QualityChange"/>.</summary>
-public sealed record ChangeQualities(QualityChange Change) : Amendment
+internal sealed record ChangeQualities(QualityChange Change) : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario) => scenario with { Qualities = [.. scenario.Qualities, Change] };
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) =>
         Change.FromAnother
             ? $"{scenario[Change.Person].Name} with another contender's qualities"
@@ -118,12 +106,10 @@ public sealed record ChangeQualities(QualityChange Change) : Amendment
 }
 
 /// <summary>Another alliance rule.</summary>
-public sealed record ChangeAlliances(AllianceRule Rule, string Name) : Amendment
+internal sealed record ChangeAlliances(AllianceRule Rule, string Name) : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario) => scenario with { Alliances = Rule };
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) => $"alliances: {Name}";
 }
 
@@ -131,9 +117,8 @@ public sealed record ChangeAlliances(AllianceRule Rule, string Name) : Amendment
 /// <param name="Without">Words taken out, known by what they are and not by their parameters.</param>
 /// <param name="With">Words put in.</param>
 /// <param name="Text">In the reader's words.</param>
-public sealed record ChangeBehaviour(ImmutableArray<Word> Without, ImmutableArray<Word> With, string Text) : Amendment
+internal sealed record ChangeBehaviour(ImmutableArray<Word> Without, ImmutableArray<Word> With, string Text) : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario) =>
         scenario with
         {
@@ -146,7 +131,6 @@ public sealed record ChangeBehaviour(ImmutableArray<Word> Without, ImmutableArra
             Alliances = With.OfType<AllianceRule>().LastOrDefault() ?? scenario.Alliances,
         };
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) => Text;
 
     private ImmutableArray<T> Changed<T>(ImmutableArray<T> words)
@@ -155,9 +139,8 @@ public sealed record ChangeBehaviour(ImmutableArray<Word> Without, ImmutableArra
 
 /// <summary>Ties from before the first day did not exist, or were dealt evenly among the heads.</summary>
 /// <param name="Evenly">True: ties are dealt to the heads in turn, both in order of key. False: none.</param>
-public sealed record ChangeFirstTies(bool Evenly) : Amendment
+internal sealed record ChangeFirstTies(bool Evenly) : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario) =>
         scenario with
         {
@@ -180,14 +163,12 @@ public sealed record ChangeFirstTies(bool Evenly) : Amendment
         ];
     }
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) => Evenly ? "ties from before dealt evenly" : "no ties from before";
 }
 
 /// <summary>Nobody must have risen to be picked for a seat of a body: anyone who holds a seat anywhere may be, and every cadre.</summary>
-public sealed record OpenPool(OrganId Organ) : Amendment
+internal sealed record OpenPool(OrganId Organ) : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario)
     {
         var organs = scenario.Charter.Organs;
@@ -202,14 +183,12 @@ public sealed record OpenPool(OrganId Organ) : Amendment
         };
     }
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) => $"{scenario.Charter[Organ].Name} open to everyone";
 }
 
 /// <summary>Bodies keep the size of the first day, and meet by the statute's rhythm where it gives one.</summary>
-public sealed record KeepFirstSizes : Amendment
+internal sealed record KeepFirstSizes : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario) =>
         scenario with
         {
@@ -225,12 +204,11 @@ public sealed record KeepFirstSizes : Amendment
             },
         };
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) => "bodies keep their first size";
 }
 
 /// <summary>An event that changes the size of a body.</summary>
-public interface ISizeChange
+internal interface ISizeChange
 {
     /// <summary>The body.</summary>
     OrganId Organ { get; }
@@ -275,24 +253,19 @@ public sealed record Continue(ulong Seed, int Run, DateOnly From) : Amendment
 /// <summary>Something more happens on a day.</summary>
 /// <param name="Event">What and when.</param>
 /// <param name="Text">In the reader's words.</param>
-public sealed record AddEvent(HistoricalEvent Event, string Text) : Amendment
+internal sealed record AddEvent(HistoricalEvent Event, string Text) : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario) => scenario with { Events = scenario.Events.Add(Event) };
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) => Text;
 }
 
 /// <summary>Several amendments, one after the other.</summary>
-public sealed record Together(ImmutableArray<Amendment> Parts) : Amendment
+internal sealed record Together(ImmutableArray<Amendment> Parts) : Amendment
 {
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario) => Parts.Aggregate(scenario, (s, a) => a.Apply(s));
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) => string.Join("; ", Parts.Select(p => p.Describe(scenario)));
 
-    /// <inheritdoc/>
     public override string InWords(Scenario scenario) => string.Join(", ", Parts.Select(p => p.InWords(scenario)));
 }

@@ -4,13 +4,10 @@ namespace Apparat.Model;
 /// <param name="Sentence">Its name, such as <c>C2</c> or <c>C2/2</c>.</param>
 /// <param name="Rule">What it says now.</param>
 /// <param name="Text">The same in words.</param>
-public sealed record Redraft(string Sentence, Rule Rule, string Text) : Amendment
+internal sealed record Redraft(string Sentence, Rule Rule, string Text) : Amendment
 {
-    /// <inheritdoc/>
-    public override Scenario Apply(Scenario scenario)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        return scenario with
+    public override Scenario Apply(Scenario scenario) =>
+        scenario with
         {
             Charter = Composition.SpellOut(
                 scenario.Charter with
@@ -27,9 +24,7 @@ public sealed record Redraft(string Sentence, Rule Rule, string Text) : Amendmen
                 }
             ),
         };
-    }
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) => $"{Sentence} reads: {Text}";
 }
 
@@ -37,13 +32,10 @@ public sealed record Redraft(string Sentence, Rule Rule, string Text) : Amendmen
 /// <param name="Clause">Its number.</param>
 /// <param name="Rule">What it says.</param>
 /// <param name="Text">The same in words.</param>
-public sealed record InsertClause(ClauseId Clause, Rule Rule, string Text) : Amendment
+internal sealed record InsertClause(ClauseId Clause, Rule Rule, string Text) : Amendment
 {
-    /// <inheritdoc/>
-    public override Scenario Apply(Scenario scenario)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        return scenario with
+    public override Scenario Apply(Scenario scenario) =>
+        scenario with
         {
             Charter = Composition.SpellOut(
                 scenario.Charter with
@@ -52,8 +44,6 @@ public sealed record InsertClause(ClauseId Clause, Rule Rule, string Text) : Ame
                 }
             ),
         };
-    }
 
-    /// <inheritdoc/>
     public override string Describe(Scenario scenario) => $"{Clause} is new: {Text}";
 }

@@ -1,14 +1,10 @@
 namespace Apparat.Model;
 
 /// <summary>Something that can be said of a dated record and judged by looking: a claim is made of assertions.</summary>
-public abstract record Assertion : Word
+internal abstract record Assertion : Word
 {
     /// <summary>What the record makes of it; rows of low confidence alone settle nothing.</summary>
-    public Judgement Judge(DatedRecord record)
-    {
-        ArgumentNullException.ThrowIfNull(record);
-        return Look(record).Settled;
-    }
+    public Judgement Judge(DatedRecord record) => Look(record).Settled;
 
     /// <summary>Whether another must hold wherever this holds, whatever the record says.</summary>
     public virtual bool Implies(Assertion other) => Equals(other);
@@ -39,7 +35,7 @@ public abstract record Assertion : Word
 }
 
 /// <summary>How a number is compared.</summary>
-public enum Compared
+internal enum Compared
 {
     /// <summary>It is that number or more.</summary>
     AtLeast,
@@ -60,7 +56,7 @@ public enum Compared
 }
 
 /// <summary>Comparing.</summary>
-public static class Comparing
+internal static class Comparing
 {
     /// <summary>Whether a number compares so with another.</summary>
     public static bool Holds(this Compared comparison, double value, double with) =>

@@ -4,7 +4,7 @@ namespace Apparat.Model;
 /// A sentence of by-laws on what the organs of a scenario declare of themselves: how long a seat is held, how often a body meets, how many sit in it.
 /// It is no rule and cannot be struck; it is true of its organ or not.
 /// </summary>
-public abstract record Declaration : Word
+internal abstract record Declaration : Word
 {
     /// <summary>The organ it speaks of.</summary>
     public abstract OrganId Organ { get; init; }

@@ -18,4 +18,4 @@ public abstract record Limit : Rule
 /// <param name="Given">The part of those absent, in [0,1], who leave a proxy.</param>
 /// <param name="AtMostEach">The most that one person may hold; null for any number.</param>
 /// <param name="AsDirected">True if each is cast as the absent member would; false if its holder decides.</param>
-public readonly record struct ProxyTerms(Parameter Given, int? AtMostEach, bool AsDirected);
+internal readonly record struct ProxyTerms(Parameter Given, int? AtMostEach, bool AsDirected);

@@ -22,7 +22,7 @@ public abstract record Rule : Provision
     public virtual IEnumerable<IEffect> Effects() => [];
 
     /// <summary>Its effects, then those of its qualifiers. This is what the engine reads.</summary>
-    public IEnumerable<Stated<IEffect>> AllEffects()
+    internal IEnumerable<Stated<IEffect>> AllEffects()
     {
         foreach (var effect in Effects())
             yield return new(effect, this);

@@ -5,7 +5,7 @@ namespace Apparat.Model;
 /// Theory: von Neumann and Morgenstern 1944; Taylor and Zwicker 1999. More voices never turn winning into losing; the empty set loses and
 /// everybody together wins. <see cref="Players"/> with a count stand for that many identical players.
 /// </remarks>
-public sealed record VotingGame
+internal sealed record VotingGame
 {
     /// <summary>Its title.</summary>
     public required string Name { get; init; }
@@ -40,25 +40,25 @@ public sealed record VotingGame
 /// <param name="Name">The name to print.</param>
 /// <param name="Count">How many of them there are, at least 1.</param>
 /// <param name="Yes">Probability that each says yes, for behavioural power; null if none is given.</param>
-public sealed record Player(string Name, int Count = 1, double? Yes = null);
+internal sealed record Player(string Name, int Count = 1, double? Yes = null);
 
 /// <summary>A faction.</summary>
 /// <param name="Name">Its name.</param>
 /// <param name="Members">Places of its members among the players of the game.</param>
-public sealed record Faction(string Name, ImmutableArray<int> Members);
+internal sealed record Faction(string Name, ImmutableArray<int> Members);
 
 /// <summary>A condition on the set of those who say yes.</summary>
-public abstract record Winning;
+internal abstract record Winning;
 
 /// <summary>Together they have the quota: <c>[q; w1, ..., wn]</c>.</summary>
 /// <param name="Weights">Weight of each player, not negative.</param>
 /// <param name="Quota">The least total weight that will do, at least 1.</param>
-public sealed record QuotaRule(ImmutableArray<long> Weights, long Quota) : Winning;
+internal sealed record QuotaRule(ImmutableArray<long> Weights, long Quota) : Winning;
 
 /// <summary>At least a given number of several conditions hold: all of them (and), one of them (or), any number between.</summary>
 /// <param name="Needed">How many, from 1 to their number.</param>
 /// <param name="Parts">The conditions.</param>
-public sealed record SomeOf(int Needed, ImmutableArray<Winning> Parts) : Winning
+internal sealed record SomeOf(int Needed, ImmutableArray<Winning> Parts) : Winning
 {
     /// <summary>All of them.</summary>
     public static Winning All(params ImmutableArray<Winning> parts) => parts.Length == 1 ? parts[0] : new SomeOf(parts.Length, parts);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Runtime.CompilerServices;
 
@@ -46,8 +45,7 @@ public readonly record struct Fingerprint(ulong High, ulong Low)
 }
 
 /// <summary>Adds things up to a <see cref="Fingerprint"/>, order included.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public struct FingerprintBuilder
+internal struct FingerprintBuilder
 {
     private ulong _high;
     private ulong _low;
@@ -77,7 +75,6 @@ public struct FingerprintBuilder
     /// <summary>Adds a text.</summary>
     public void Add(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         Add((ulong)text.Length);
         Add(Key.Of(text));
         ulong second = 0;

@@ -4,7 +4,7 @@ using System.Numerics;
 namespace Apparat.Model;
 
 /// <summary>A fraction of whole numbers in lowest terms, without bound and without error.</summary>
-public readonly struct Fraction : IArithmetic<Fraction>, IEquatable<Fraction>, IComparable<Fraction>
+internal readonly struct Fraction : IArithmetic<Fraction>, IEquatable<Fraction>, IComparable<Fraction>
 {
     private readonly BigInteger _below;
 
@@ -29,7 +29,6 @@ public readonly struct Fraction : IArithmetic<Fraction>, IEquatable<Fraction>, I
     /// <summary>Whether it is 0.</summary>
     public bool IsZero => Numerator.IsZero;
 
-    /// <inheritdoc/>
     public static Fraction Of(BigInteger whole) => new(whole, BigInteger.One);
 
     /// <summary>Sum.</summary>
@@ -76,16 +75,12 @@ public readonly struct Fraction : IArithmetic<Fraction>, IEquatable<Fraction>, I
         return Math.ScaleB((double)quotient, -shift);
     }
 
-    /// <inheritdoc/>
     public int CompareTo(Fraction other) => (Numerator * other.Denominator).CompareTo(other.Numerator * Denominator);
 
-    /// <inheritdoc/>
     public bool Equals(Fraction other) => Numerator == other.Numerator && Denominator == other.Denominator;
 
-    /// <inheritdoc/>
     public override bool Equals(object? obj) => obj is Fraction other && Equals(other);
 
-    /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Numerator, Denominator);
 
     /// <summary>As people write it: <c>3/8</c>, <c>0</c>, <c>1</c>.</summary>

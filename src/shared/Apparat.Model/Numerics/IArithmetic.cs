@@ -3,7 +3,7 @@ using System.Numerics;
 namespace Apparat.Model;
 
 /// <summary>Numbers on which one formula serves exact fractions and intervals alike.</summary>
-public interface IArithmetic<T>
+internal interface IArithmetic<T>
     : IAdditionOperators<T, T, T>,
         ISubtractionOperators<T, T, T>,
         IMultiplyOperators<T, T, T>,

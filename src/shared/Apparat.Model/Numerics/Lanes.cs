@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
@@ -6,8 +5,7 @@ using System.Runtime.Intrinsics;
 namespace Apparat.Model;
 
 /// <summary>Vector math: element-wise sums over rows, as many at a time as the machine can. Every machine gives the same bits.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Lanes
+internal static class Lanes
 {
     private static int Width => Vector<double>.Count;
 
@@ -78,19 +76,6 @@ public static class Lanes
             }
             into[i] = sum;
         }
-    }
-
-    /// <summary>The first place, from some place on, at which x is at least y; their length if there is none.</summary>
-    /// <exception cref="ArgumentException">The rows differ in length.</exception>
-    public static int FirstAtLeast(ReadOnlySpan<double> x, ReadOnlySpan<double> y, int from)
-    {
-        Same(x, y);
-        var i = from;
-        while (i + Width <= x.Length && !Vector.GreaterThanOrEqualAny(Load(x, i), Load(y, i)))
-            i += Width;
-        while (i < x.Length && !(x[i] >= y[i]))
-            i++;
-        return i;
     }
 
     /// <summary>The sum of all elements.</summary>
@@ -174,20 +159,6 @@ public static class Lanes
         var at = 0;
         for (var i = 1; i < x.Length; i++)
             at = x[i] > x[at] ? i : at;
-        return at;
-    }
-
-    /// <summary>The last place with the greatest of all <c>x * y</c> above 0; -1 if there is none.</summary>
-    /// <exception cref="ArgumentException">The rows differ in length.</exception>
-    public static int LastOfGreatest(ReadOnlySpan<double> x, ReadOnlySpan<double> y)
-    {
-        Same(x, y);
-        var (at, most) = (-1, 0.0);
-        for (var i = 0; i < x.Length; i++)
-        {
-            if (x[i] * y[i] is > 0 and var product && product >= most)
-                (at, most) = (i, product);
-        }
         return at;
     }
 

@@ -8,7 +8,7 @@ namespace Apparat.Model;
 /// Functions with identical results on every machine: only IEEE addition, multiplication, division and square root, no fused multiply-add
 /// and nothing of the platform's C library.
 /// </summary>
-public static class StableMath
+internal static class StableMath
 {
     private const double Ln2High = 6.93147180369123816490e-01;
     private const double Ln2Low = 1.90821492927058770002e-10;
@@ -70,14 +70,6 @@ public static class StableMath
 
     /// <summary>Replaces each value by e to it: identical to <see cref="Exp(double)"/>, a vector at a time.</summary>
     public static void Exp(Span<double> values) => Apply<VectorExp>(values, values);
-
-    /// <summary>e to each of four: identical to <see cref="Exp(double)"/>.</summary>
-    public static Vector256<double> Exp(Vector256<double> x)
-    {
-        Span<double> four = [x[0], x[1], x[2], x[3]];
-        Exp(four);
-        return Vector256.Create<double>(four);
-    }
 
     /// <summary>Writes 1/(1+e^-x) for each x: identical to <see cref="Logistic(double)"/>, a vector at a time.</summary>
     /// <exception cref="ArgumentException">The spans differ in length.</exception>

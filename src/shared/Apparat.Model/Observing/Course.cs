@@ -6,14 +6,14 @@ namespace Apparat.Model;
 /// <param name="Person">Who.</param>
 /// <param name="From">The first time step at whose end they sit there; <see cref="Course.Start"/> if they did from the start.</param>
 /// <param name="Until">The first time step at whose end they no longer do; <see cref="Course.Never"/> if there is none.</param>
-public readonly record struct TimeInBody(PersonId Person, int From, int Until);
+internal readonly record struct TimeInBody(PersonId Person, int From, int Until);
 
 /// <summary>A vote on removing or censuring someone.</summary>
 /// <param name="Step">Its time step.</param>
 /// <param name="Move">The motion.</param>
 /// <param name="Support">The share of the votes cast that were for it.</param>
 /// <param name="IsCarried">Whether it was carried.</param>
-public readonly record struct HostileVote(int Step, Move Move, double Support, bool IsCarried);
+internal readonly record struct HostileVote(int Step, Move Move, double Support, bool IsCarried);
 
 /// <summary>A course of events, recorded or simulated: who sat where at the end of each time step, and who was voted on.</summary>
 /// <param name="scenario">The scenario.</param>
@@ -76,7 +76,7 @@ public sealed class Course(Scenario scenario)
     }
 
     /// <summary>The spells in a body that end after one day and by another.</summary>
-    public IEnumerable<TimeInBody> Departures(OrganId body, DateOnly from, DateOnly to)
+    internal IEnumerable<TimeInBody> Departures(OrganId body, DateOnly from, DateOnly to)
     {
         var (after, last) = (StepOf(from), StepOf(to));
         return Spells(body).Where(s => s.Until > after && s.Until <= last);
@@ -87,18 +87,18 @@ public sealed class Course(Scenario scenario)
         Spells(body).Where(s => s.Person == person).Select(s => s.Until).FirstOrDefault(Never);
 
     /// <summary>The votes after one day and by another.</summary>
-    public IEnumerable<HostileVote> Votes(DateOnly from, DateOnly to)
+    internal IEnumerable<HostileVote> Votes(DateOnly from, DateOnly to)
     {
         var (after, last) = (StepOf(from), StepOf(to));
         return _votes.Where(v => v.Step > after && v.Step <= last);
     }
 
     /// <summary>Those of them that someone moved against a contender. A vote without a mover is not one.</summary>
-    public IEnumerable<HostileVote> Challenges(DateOnly from, DateOnly to) =>
+    internal IEnumerable<HostileVote> Challenges(DateOnly from, DateOnly to) =>
         Votes(from, to).Where(v => !v.Move.Sponsor.IsNone && v.Move.Struck.Any(scenario.Cast.Contenders.Contains));
 
     /// <summary>Adds a vote.</summary>
-    public void Note(HostileVote vote) => _votes.Add(vote);
+    internal void Note(HostileVote vote) => _votes.Add(vote);
 
     /// <summary>Adds who sits in a body at the end of a time step. Steps must come in order.</summary>
     public void Note(OrganId body, int step, ReadOnlySpan<PersonId> holders)

@@ -3,50 +3,42 @@ namespace Apparat.Model;
 /// <summary>An observation that needs more than seats and votes, such as loyalties. It is taken while a run goes on, so no record has it.</summary>
 /// <param name="Text">What it is, without the day.</param>
 /// <param name="Day">The day by which it is known.</param>
-public abstract record LiveObservation(string Text, DateOnly Day) : Observation
+internal abstract record LiveObservation(string Text, DateOnly Day) : Observation
 {
-    /// <inheritdoc/>
     public override (DateOnly From, DateOnly To)? Period => (Day, Day);
 
     /// <summary>Its value; null if it is not known yet. It is asked after every time step until it answers, which it must once it is due.</summary>
     public abstract double? Look(WorldView now, bool isDue);
 
-    /// <inheritdoc/>
     public sealed override double Read(Course course) => course.Seen[this];
 
-    /// <inheritdoc/>
     public override string Say(Scenario scenario) => $"{Text} ({InWords(Day)})";
 }
 
 /// <summary>A measure of a person on a day.</summary>
-public sealed record MeasureOnDay(string Text, DateOnly Day, Measure Measure, PersonId Person) : LiveObservation(Text, Day)
+internal sealed record MeasureOnDay(string Text, DateOnly Day, Measure Measure, PersonId Person) : LiveObservation(Text, Day)
 {
-    /// <inheritdoc/>
     public override ObservedAs Kind => Measure.Range == (0, 1) ? ObservedAs.Share : ObservedAs.Number;
 
-    /// <inheritdoc/>
     public override double? Look(WorldView now, bool isDue) => isDue ? Measure.Value(now, Person) : null;
 }
 
 /// <summary>Whether a condition holds of a person on a day.</summary>
-public sealed record ConditionOnDay(string Text, DateOnly Day, Condition Condition, PersonId Person) : LiveObservation(Text, Day)
+internal sealed record ConditionOnDay(string Text, DateOnly Day, Condition Condition, PersonId Person) : LiveObservation(Text, Day)
 {
-    /// <inheritdoc/>
     public override ObservedAs Kind => ObservedAs.YesOrNo;
 
-    /// <inheritdoc/>
     public override double? Look(WorldView now, bool isDue) => isDue ? (Condition.Holds(now, Person) ? 1 : 0) : null;
 }
 
 /// <summary>
 /// When a condition first holds of a person: the <see cref="DateOnly.DayNumber"/> on which that time step begins, or <see cref="NotYet"/>.
 /// </summary>
-public sealed record FirstHolding(string Text, DateOnly Day, Condition Condition, PersonId Person) : LiveObservation(Text, Day)
+internal sealed record FirstHolding(string Text, DateOnly Day, Condition Condition, PersonId Person) : LiveObservation(Text, Day)
 {
     /// <summary>The value if it never held: the day after the watch ends.</summary>
     public double NotYet => Day.DayNumber + 1;
 
-    /// <inheritdoc/>
     public override double? Look(WorldView now, bool isDue) =>
         Condition.Holds(now, Person) ? now.Today.DayNumber
         : isDue ? NotYet
@@ -54,15 +46,12 @@ public sealed record FirstHolding(string Text, DateOnly Day, Condition Condition
 }
 
 /// <summary>What another observation would be if nothing changed after the start.</summary>
-public sealed record Unchanged(Observation Of) : Observation
+internal sealed record Unchanged(Observation Of) : Observation
 {
-    /// <inheritdoc/>
     public override IEnumerable<OrganId> Bodies => Of.Bodies;
 
-    /// <inheritdoc/>
     public override (DateOnly From, DateOnly To)? Period => Of.Period;
 
-    /// <inheritdoc/>
     public override double Read(Course course)
     {
         if (Of is LiveObservation)
@@ -73,6 +62,5 @@ public sealed record Unchanged(Observation Of) : Observation
         return Of.Read(frozen);
     }
 
-    /// <inheritdoc/>
     public override string Say(Scenario scenario) => $"{Of.Say(scenario)}, if nothing changed";
 }

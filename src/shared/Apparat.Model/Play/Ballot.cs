@@ -57,7 +57,7 @@ public abstract class Ballot
 }
 
 /// <summary>Office routine: what the head of an organ does month by month without a motion.</summary>
-public abstract class Routine
+internal abstract class Routine
 {
     /// <summary>What can be seen.</summary>
     public abstract Situation Now { get; }

@@ -5,7 +5,7 @@ namespace Apparat.Model;
 /// confirmations in a run ask it, and so does the search for ways into an office.
 /// </summary>
 /// <param name="charter">The charter whose seats they are.</param>
-public abstract class SeatEligibility(Charter charter)
+internal abstract class SeatEligibility(Charter charter)
 {
     private readonly HashSet<(OrganId, OrganId)> _apart =
     [

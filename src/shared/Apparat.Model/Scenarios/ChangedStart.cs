@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using static Apparat.Model.InterventionKind;
 
 namespace Apparat.Model;
 
 /// <summary>A change, and the recorded episodes that give way to it because they would undo it or rest on what it takes away.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ChangedStart
+internal sealed class ChangedStart
 {
     private readonly Scenario _filed;
     private readonly Scenario _changed;
@@ -15,8 +13,6 @@ public sealed class ChangedStart
     /// <summary>Finds what a change does to the recorded start of a scenario.</summary>
     public ChangedStart(Scenario scenario, Amendment change)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(change);
         (_filed, _changed) = (scenario, change.Apply(scenario));
         _touched = [.. Touched(change), .. _filed.Events.Except(_changed.Events).Select(e => (e.Name, FirstDay))];
         foreach (var episode in scenario.RecordedStart)

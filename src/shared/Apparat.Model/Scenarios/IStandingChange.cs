@@ -1,7 +1,7 @@
 namespace Apparat.Model;
 
 /// <summary>An event that only changes whether a person can act. It may come to nothing: the dead do not fall ill.</summary>
-public interface IStandingChange
+internal interface IStandingChange
 {
     /// <summary>The person.</summary>
     PersonId Person { get; }

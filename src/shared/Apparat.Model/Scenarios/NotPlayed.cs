@@ -6,7 +6,7 @@ namespace Apparat.Model;
 /// <param name="Provisions">The names of the provisions that say it, such as <c>7</c> or <c>7/cause</c>.</param>
 /// <param name="Why">What play has nothing of, or what the scenario lacks, in one clause.</param>
 /// <param name="PlayedAs">What is played in its place; null if nothing is.</param>
-public sealed record NotPlayed(ImmutableArray<string> Provisions, string Why, string? PlayedAs)
+internal sealed record NotPlayed(ImmutableArray<string> Provisions, string Why, string? PlayedAs)
 {
     /// <summary>What a list of these is headed by.</summary>
     public const string Heading = "Lint checks these rules, but the simulation leaves them out:";
@@ -31,7 +31,6 @@ public sealed record NotPlayed(ImmutableArray<string> Provisions, string Why, st
     /// <summary>Everything of the kind in the charter of a scenario, in its order.</summary>
     public static ImmutableArray<NotPlayed> In(Scenario scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         var found = new List<(string Name, string Why, string? PlayedAs)>();
         var now = new Circumstances(scenario);
         Rule? head = null;

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Apparat.Model;
 
 /// <summary>Events and deeds that really happened and that every run takes as given, unless a change touches what they depend on.</summary>
@@ -7,7 +5,6 @@ namespace Apparat.Model;
 /// <param name="Events">The names of its events.</param>
 /// <param name="Deeds">Its deeds.</param>
 /// <param name="DependsOn">Names of events, earlier episodes, people, bodies, clauses and parameters.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RecordedEpisode(
     string Name,
     ImmutableArray<string> Events,

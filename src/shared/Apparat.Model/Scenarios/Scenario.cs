@@ -52,7 +52,7 @@ public sealed record Scenario
     public Replay? RealSeats => !RecordedStart.IsEmpty && Question?.Branch is { } day && ReplayUntil == day ? new(day) : null;
 
     /// <summary>What-ifs in everyday words.</summary>
-    public Phrasebook Phrasebook { get; init; } = new();
+    internal Phrasebook Phrasebook { get; init; } = new();
 
     /// <summary>Changed versions that the answer quotes.</summary>
     public ImmutableArray<NamedVersion> Versions { get; init; } = [];

@@ -36,7 +36,7 @@ public sealed class SentenceAttribute(string template) : Attribute
 
 /// <summary>Other ways in which by-laws spell a choice; the canonical one is that of its name unless <see cref="Instead"/> is given.</summary>
 [AttributeUsage(AttributeTargets.Field)]
-public sealed class SpeltAttribute(params string[] spellings) : Attribute
+internal sealed class SpeltAttribute(params string[] spellings) : Attribute
 {
     /// <summary>The canonical spelling where a name cannot spell it ("run-off"); null otherwise.</summary>
     public string? Instead { get; init; }

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Apparat.Scenarios;
 
 /// <summary>The result of reading an account.</summary>
@@ -7,8 +5,7 @@ namespace Apparat.Scenarios;
 /// <param name="Of">The complete model it edits; null if there is none that can be read.</param>
 /// <param name="Diagnostics">Everything to tell about its file.</param>
 /// <param name="Lines">The lines of the file by its name, for printing places.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AccountResult(
+internal sealed record AccountResult(
     Account? Account,
     Scenario? Of,
     ImmutableArray<Diagnostic> Diagnostics,
@@ -19,8 +16,7 @@ public sealed record AccountResult(
 /// Reads interpretations: YAML files with a title, who holds it, where, and the changes it makes to the full model. Bad input gives
 /// diagnostics, never an exception.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class AccountReader(Lexicon lexicon)
+internal sealed class AccountReader(Lexicon lexicon)
 {
     /// <summary>The most edits an account may have.</summary>
     public const int MostSwitches = 200;
@@ -42,7 +38,6 @@ public sealed class AccountReader(Lexicon lexicon)
     /// <param name="model">The scenario it edits; null if there is none, which the diagnostics then say.</param>
     public AccountResult Read(string id, string name, byte[] bytes, Scenario? model)
     {
-        ArgumentNullException.ThrowIfNull(bytes);
         var diagnostics = new Diagnostics();
         var yaml = YamlText.Read(name, bytes, diagnostics, "Write what the account assumes. See: apparat accounts --help");
         var account = yaml.Root is { Kind: NodeKind.Map } root ? Bind(id, root, model, diagnostics) : null;

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Apparat.Scenarios;
 
 /// <summary>Reads what-ifs as people say them: "strike C6", "kappa is 0.03", "there are no alliances". Several are joined by semicolons.</summary>
-public sealed class AmendmentReader
+internal sealed class AmendmentReader
 {
     /// <summary>What can be said, for help and for messages.</summary>
     public static ImmutableArray<string> Forms { get; } =
@@ -69,7 +69,6 @@ public sealed class AmendmentReader
     /// <summary>Reads a change; null, with a diagnostic, if it cannot be read.</summary>
     public Amendment? Read(string text, Node? node = null)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var read = new List<Amendment?>();
         var next = 0;
         foreach (var part in Parts(text))
@@ -87,7 +86,6 @@ public sealed class AmendmentReader
     /// <summary>Reads <c>name=value</c> as the command line gives it: a parameter and a belief, or a provision and "off".</summary>
     public Amendment? ReadSetting(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var equals = text.IndexOf('=');
         if (equals <= 0)
         {
@@ -173,7 +171,6 @@ public sealed class AmendmentReader
     /// <summary>Reads a sentence that must be a deed; null, with a diagnostic, if it is none or is refused.</summary>
     public Intervention? ReadDeed(string text, Node? node = null)
     {
-        ArgumentNullException.ThrowIfNull(text);
         if (!IsDeed(text, node, out var deed))
             _terms.Complain(node, $"Apparat cannot read the deed \"{text}\".", string.Join("; ", DeedPattern.Help));
         return deed;

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Apparat.Scenarios;
 
 /// <summary>Tells which inputs a contemporary could not have had: later facts, and judgements made knowing the end.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class HindsightGuard
+internal static class HindsightGuard
 {
     /// <summary>
     /// A warning for every datum that was not known on a day or is coded from the outcome; a note for given facts that lie ahead. Data of
@@ -12,7 +9,6 @@ public static class HindsightGuard
     /// </summary>
     public static ImmutableArray<Diagnostic> Check(ReadResult result, DateOnly asOf)
     {
-        ArgumentNullException.ThrowIfNull(result);
         return
         [
             .. result

@@ -3,7 +3,7 @@ namespace Apparat.Scenarios;
 /// <summary>What an <c>apparat.yaml</c> says: which lint rules are on, and which findings are accepted.</summary>
 /// <param name="Rules">Whether rules are on, by their ids (GAP004), their families (GAP) or <see cref="All"/>.</param>
 /// <param name="Accepted">The accepted findings, in the order of the file.</param>
-public sealed record LintSettings(ImmutableDictionary<string, bool> Rules, ImmutableArray<AcceptedFindings> Accepted)
+internal sealed record LintSettings(ImmutableDictionary<string, bool> Rules, ImmutableArray<AcceptedFindings> Accepted)
 {
     /// <summary>What stands for every rule.</summary>
     public const string All = "all";
@@ -16,11 +16,7 @@ public sealed record LintSettings(ImmutableDictionary<string, bool> Rules, Immut
         !(Rules.TryGetValue(rule, out var on) || Rules.TryGetValue(FamilyOf(rule), out on) || Rules.TryGetValue(All, out on)) || on;
 
     /// <summary>The family of a rule: the letters of its id.</summary>
-    public static string FamilyOf(string rule)
-    {
-        ArgumentNullException.ThrowIfNull(rule);
-        return rule.TrimEnd('0', '1', '2', '3', '4', '5', '6', '7', '8', '9');
-    }
+    public static string FamilyOf(string rule) => rule.TrimEnd('0', '1', '2', '3', '4', '5', '6', '7', '8', '9');
 }
 
 /// <summary>Findings of a rule that somebody has accepted.</summary>
@@ -31,7 +27,7 @@ public sealed record LintSettings(ImmutableDictionary<string, bool> Rules, Immut
 /// <param name="Owner">Who answers for that.</param>
 /// <param name="Expires">The last day on which it holds; null if it has no end.</param>
 /// <param name="Place">Where it is written.</param>
-public sealed record AcceptedFindings(
+internal sealed record AcceptedFindings(
     string Rule,
     string About,
     string In,

@@ -1,12 +1,9 @@
-using System.ComponentModel;
-
 namespace Apparat.Scenarios;
 
 /// <summary>Reads <c>apparat.yaml</c>. Bad input gives diagnostics, never an exception.</summary>
 /// <param name="rules">The ids of all lint rules.</param>
 /// <param name="exists">Whether there is a file or folder of a name, seen from the folder of the settings.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LintSettingsReader(IReadOnlyCollection<string> rules, Func<string, bool> exists)
+internal sealed class LintSettingsReader(IReadOnlyCollection<string> rules, Func<string, bool> exists)
 {
     private static readonly string[] Keys = ["rules", "accepted", "skip"];
     private static readonly string[] EntryKeys = ["rule", "about", "in", "reason", "owner", "expires"];

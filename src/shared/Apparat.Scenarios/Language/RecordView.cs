@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Apparat.Scenarios;
 
 /// <summary>Presents the record like a simulated state, so that the same code judges conditions on both.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RecordView : WorldView
+internal sealed class RecordView : WorldView
 {
     private readonly Scenario _scenario;
     private readonly PersonId[] _contenders;
@@ -15,7 +12,6 @@ public sealed class RecordView : WorldView
     /// <summary>A view of the record of a scenario, on its first day.</summary>
     public RecordView(Scenario scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         _scenario = scenario;
         _contenders = [.. scenario.Cast.Contenders];
         _holders = [.. scenario.Charter.Organs.Select(_ => new List<PersonId>())];
@@ -56,64 +52,48 @@ public sealed class RecordView : WorldView
     /// <summary>The day looked at.</summary>
     public DateOnly Day { get; private set; }
 
-    /// <inheritdoc/>
     public override Turn Now => _scenario.Calendar.At(Day);
 
-    /// <inheritdoc/>
     public override DateOnly Today => Day;
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<PersonId> Contenders => _contenders;
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<PersonId> Holders(OrganId organ) =>
         System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_holders[organ.Index]);
 
-    /// <inheritdoc/>
     public override bool Sits(PersonId person, OrganId organ) =>
         !person.IsNone && (_holders[organ.Index].Contains(person) || _scenario.Charter[organ].Joins.Any(j => Sits(person, j)));
 
-    /// <inheritdoc/>
     public override bool Belongs(PersonId person, OrganId organ) =>
         Sits(person, organ)
         || _scenario.Charter[organ] is { Counted: true } or { Count: not null }
         || _scenario.Charter[organ].Joins.Any(j => Belongs(person, j));
 
-    /// <inheritdoc/>
     public override Standing StandingOf(PersonId person) =>
         _deaths.TryGetValue(person, out var day) && day <= Day ? Standing.Dead : Standing.Member;
 
-    /// <inheritdoc/>
     public override double Rank(OrganId organ) =>
         (_scenario.Charter[organ].OfficeOf is { } body ? _scenario.Charter[body] : _scenario.Charter[organ]).Rank
         / Math.Max(1e-9, _scenario.Charter.Organs.Max(o => o.Rank));
 
-    /// <inheritdoc/>
     public override Turn? Since(PersonId person, OrganId organ) =>
         _scenario
             .Record.Tenures.Where(t => t.Person == person && IsOf(t.Organ, organ) && t.From <= Day && !(t.Until <= Day))
             .Select(t => (Turn?)_scenario.Calendar.At(t.From))
             .Min();
 
-    /// <inheritdoc/>
     public override DateOnly? Born(PersonId person) => person.IsNone ? null : _scenario[person].Born;
 
-    /// <inheritdoc/>
     public override DateOnly? Joined(PersonId person) => person.IsNone ? null : _scenario[person].Joined;
 
-    /// <inheritdoc/>
     public override double Loyalty(PersonId from, PersonId to) => 0;
 
-    /// <inheritdoc/>
     public override PersonId Patron(PersonId person) => PersonId.None;
 
-    /// <inheritdoc/>
     public override bool Heard(DocumentId document, OrganId audience) => false;
 
-    /// <inheritdoc/>
     public override bool Delivered(DocumentId document) => false;
 
-    /// <inheritdoc/>
     public override bool Settled(DocumentId document) => false;
 
     private bool IsOf(OrganId part, OrganId organ) => part == organ || _scenario.Charter[organ].Joins.Any(j => IsOf(part, j));

@@ -4,7 +4,7 @@ namespace Apparat.Scenarios;
 /// Formats a scenario file: each sentence as its canonical form has it, keys aligned with their neighbours, lines ended by a line feed.
 /// Comments, blank lines, quotes and everything that is no sentence stay as they are. Sentences folded over several lines are left alone.
 /// </summary>
-public sealed class ScenarioFormatter(Lexicon lexicon)
+internal sealed class ScenarioFormatter(Lexicon lexicon)
 {
     // A key longer than this stands for itself and does not push its neighbours away.
     private const int WidestKey = 28;
@@ -19,7 +19,6 @@ public sealed class ScenarioFormatter(Lexicon lexicon)
         Func<string, byte[]?>? open = null
     )
     {
-        ArgumentNullException.ThrowIfNull(text);
         var plain = text.TrimStart('\uFEFF').ReplaceLineEndings("\n");
         var before = Read(plain, name, open);
         if (before.Root is null)

@@ -3,7 +3,7 @@ using System.Text;
 namespace Apparat.Scenarios;
 
 /// <summary>Reads scenario files with the words of a lexicon. One pass tells all errors; bad input gives diagnostics, never an exception.</summary>
-public sealed class ScenarioReader(Lexicon lexicon)
+internal sealed class ScenarioReader(Lexicon lexicon)
 {
     /// <summary>The file that makes a folder a scenario.</summary>
     public const string MainFile = "scenario.yaml";
@@ -15,7 +15,6 @@ public sealed class ScenarioReader(Lexicon lexicon)
     /// <exception cref="FileNotFoundException">There is no such file.</exception>
     public ReadResult Read(string path)
     {
-        ArgumentNullException.ThrowIfNull(path);
         if (Directory.Exists(path))
             path = Path.Combine(path, "scenario.yaml");
         if (!File.Exists(path))
@@ -30,8 +29,6 @@ public sealed class ScenarioReader(Lexicon lexicon)
     /// <summary>Reads a scenario from bytes; <paramref name="open"/> gives the bytes of files beside it.</summary>
     public ReadResult Read(string name, byte[] bytes, Func<string, byte[]?> open)
     {
-        ArgumentNullException.ThrowIfNull(bytes);
-        ArgumentNullException.ThrowIfNull(open);
         var diagnostics = new Diagnostics();
         var digest = new FingerprintBuilder();
         Digest(ref digest, bytes);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -6,8 +5,7 @@ using System.Text.Json.Nodes;
 namespace Apparat.Scenarios;
 
 /// <summary>The JSON Schema of scenario files (draft 7), for editors that complete and check YAML; written from the shapes the reader reads by.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ScenarioSchema
+internal static class ScenarioSchema
 {
     private static readonly JsonSerializerOptions Indented = new()
     {
@@ -19,7 +17,6 @@ public static class ScenarioSchema
     /// <summary>The schema as text. Clause numbers and other keys are text: 3.1 and 3.10 differ.</summary>
     public static string Text(Lexicon lexicon)
     {
-        ArgumentNullException.ThrowIfNull(lexicon);
         var whole = Of(ScenarioShapes.Scenario, lexicon);
         var counts = new Dictionary<string, int>();
         Count(whole, counts);

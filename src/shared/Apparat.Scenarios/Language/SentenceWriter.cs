@@ -1,7 +1,7 @@
 namespace Apparat.Scenarios;
 
 /// <summary>Writes the words of a scenario: as canonical sentences and in the English of by-laws.</summary>
-public sealed class SentenceWriter
+internal sealed class SentenceWriter
 {
     private readonly Grammar _grammar;
     private readonly Scenario _scenario;
@@ -9,7 +9,6 @@ public sealed class SentenceWriter
     /// <summary>A writer with the names of one scenario.</summary>
     public SentenceWriter(Lexicon lexicon, Scenario scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         _scenario = scenario;
         _grammar = Grammar.For(lexicon, DeclaredNames.Of(scenario), Grammar.RuleFamilies);
     }
@@ -20,13 +19,6 @@ public sealed class SentenceWriter
     /// </summary>
     public ImmutableDictionary<string, string> Provisions =>
         _scenario.Charter.Provisions.ToImmutableDictionary(p => p.Name, p => _grammar.Write(p.Provision));
-
-    /// <summary>
-    /// The same of the law of the first day, in which references stand for what is struck. Those that no sentence says go by their name,
-    /// for example "anyone joins".
-    /// </summary>
-    public ImmutableDictionary<string, string> InForce =>
-        _scenario.InForce.Provisions.ToImmutableDictionary(p => p.Name, p => Say(p.Provision));
 
     /// <summary>The canonical sentence of a word: what the reader reads as that word and no other.</summary>
     public string Write(Word word) => _grammar.Write(word);
@@ -41,11 +33,7 @@ public sealed class SentenceWriter
     internal Word? Read(string sentence) => _grammar.Readings(sentence) is [var word] ? word : null;
 
     /// <summary>One provision in force: its sentence, or its name if no sentence says it.</summary>
-    public string Say(Provision provision)
-    {
-        ArgumentNullException.ThrowIfNull(provision);
-        return _grammar.Knows(provision) ? _grammar.Write(provision) : NameOf(provision);
-    }
+    public string Say(Provision provision) => _grammar.Knows(provision) ? _grammar.Write(provision) : NameOf(provision);
 
     private string NameOf(Provision reference) =>
         _scenario.Charter.Provisions.SelectMany(p => p.Provision.Alternatives).First(r => r.Rule?.GetType() == reference.GetType()).Name;

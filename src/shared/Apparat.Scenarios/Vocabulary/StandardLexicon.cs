@@ -4,7 +4,7 @@ using Apparat.Register;
 namespace Apparat.Vocabulary;
 
 /// <summary>All words of this box. Another assembly's words are as good: see <see cref="Lexicon"/>.</summary>
-public static partial class StandardLexicon
+internal static partial class StandardLexicon
 {
     /// <summary>The lexicon of the standard words.</summary>
     public static Lexicon Instance { get; } = Lexicon.Of(Words);

@@ -75,7 +75,6 @@ internal sealed class LeaderActionsWithoutMotion(
 
     public override Situation Now => scene;
 
-    /// <inheritdoc/>
     /// <remarks>The hazard of each seat in reach grows by 2 rate share capacity L(-2(L-E)): a diligent head gets through more of them in a month.</remarks>
     public override void Weed(OrganId maker, OrganId target, double rate)
     {

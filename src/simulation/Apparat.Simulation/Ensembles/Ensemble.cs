@@ -152,7 +152,7 @@ public sealed class Ensemble
 }
 
 /// <summary>Names of the columns that every table of runs has.</summary>
-public static class ColumnName
+internal static class ColumnName
 {
     /// <summary>How the names begin of what a run drew for its faction leaders. These columns come last.</summary>
     public const string AtStart = "start_";

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Apparat.Simulation;
 
 /// <summary>What is to be run: a scenario, perhaps amended, and which runs of which seed.</summary>
@@ -49,10 +47,8 @@ public readonly record struct EnsembleProgress(long Done, long Total, string Wor
 /// <param name="total">Runs planned in all.</param>
 /// <param name="number">Which world this part is, counted from 1.</param>
 /// <param name="of">How many worlds are planned.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PartialProgress(IProgress<EnsembleProgress> whole, long before, long total, int number = 1, int of = 1)
+internal sealed class PartialProgress(IProgress<EnsembleProgress> whole, long before, long total, int number = 1, int of = 1)
     : IProgress<EnsembleProgress>
 {
-    /// <inheritdoc/>
     public void Report(EnsembleProgress value) => whole.Report(new(before + value.Done, total, value.World, number, of));
 }

@@ -39,7 +39,6 @@ internal sealed class TieEditor(
     /// <summary>Everyone who may have ties, heads included.</summary>
     public ReadOnlySpan<PersonId> People => _people;
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<PersonId> Followers(PersonId head)
     {
         if (HeadOf(head) is not (>= 0 and var h))
@@ -104,7 +103,6 @@ internal sealed class TieEditor(
         Write(from.Index, h, Math.Min(1, strength));
     }
 
-    /// <inheritdoc/>
     /// <remarks>Over all who hold a seat of one organ and no other the same heads have the same power.</remarks>
     public override void GrowToThoseAbove(double rate)
     {

@@ -150,22 +150,16 @@ internal sealed class RunSituation(SimulationState state) : Situation
 
     public override ReadOnlySpan<double> OwnStakes => Deciding.OwnStakes;
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<double> Ranks => Deciding.Ranks;
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<double> Leanings(PersonId head) => Deciding.Leanings(HeadOf(head));
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<double> Dependences(PersonId head) => Deciding.Dependences(HeadOf(head));
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<double> Esteems(PersonId head) => Deciding.Esteems(HeadOf(head));
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<double> Positions(int issue) => Deciding.Positions(issue);
 
-    /// <inheritdoc/>
     public override ReadOnlySpan<double> AllPositions => Deciding.AllPositions;
 
     public override double Hostility(PersonId from, PersonId to) =>

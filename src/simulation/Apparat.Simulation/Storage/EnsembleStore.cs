@@ -11,7 +11,7 @@ namespace Apparat.Simulation;
 /// </summary>
 /// <param name="folder">Where the files lie; made when first written to.</param>
 /// <param name="words">Assemblies whose code decides what a run does besides the engine's own: those of the vocabulary.</param>
-public sealed class EnsembleStore(string folder, params Assembly[] words)
+internal sealed class EnsembleStore(string folder, params Assembly[] words)
 {
     private const uint Magic = 0x32455041;
     private readonly SealedCache _cache = new(folder, ".ensemble");
@@ -44,11 +44,7 @@ public sealed class EnsembleStore(string folder, params Assembly[] words)
     /// The stored table of a plan, or of the same plan with everything watched; null if there is none that can be read. One in which less
     /// was watched is not of this plan.
     /// </summary>
-    public Ensemble? Find(EnsemblePlan plan)
-    {
-        ArgumentNullException.ThrowIfNull(plan);
-        return Stored(plan) ?? (plan.Watched.Covers(Watched.All) ? null : Stored(WatchingAll(plan)));
-    }
+    public Ensemble? Find(EnsemblePlan plan) => Stored(plan) ?? (plan.Watched.Covers(Watched.All) ? null : Stored(WatchingAll(plan)));
 
     /// <summary>Whether there is a file for a plan; it may still turn out to be damaged.</summary>
     internal bool Has(EnsemblePlan plan) => _cache.Has(NameOf(plan)) || _cache.Has(NameOf(WatchingAll(plan)));
@@ -61,7 +57,6 @@ public sealed class EnsembleStore(string folder, params Assembly[] words)
     /// <exception cref="IOException">The folder cannot be written to.</exception>
     public void Keep(Ensemble ensemble)
     {
-        ArgumentNullException.ThrowIfNull(ensemble);
         if (!ensemble.IsComplete)
             return;
         _size = (_size ?? Size.Bytes) + _cache.Write(NameOf(ensemble.Plan), _code, stream => Write(ensemble, stream));
@@ -85,7 +80,6 @@ public sealed class EnsembleStore(string folder, params Assembly[] words)
     /// <summary>What identifies the results of a plan: plans with one key give one table.</summary>
     public Fingerprint KeyOf(EnsemblePlan plan)
     {
-        ArgumentNullException.ThrowIfNull(plan);
         var key = new StringBuilder(_code);
         key.Append('|').Append(plan.Scenario.Name).Append('|').Append(plan.Scenario.Digest).Append('|').Append(plan.WorldName);
         key.Append('|').Append(plan.Scenario.ReplayUntil?.DayNumber);

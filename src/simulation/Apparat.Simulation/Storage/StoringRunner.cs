@@ -6,7 +6,7 @@ namespace Apparat.Simulation;
 /// <param name="inner">Who runs.</param>
 /// <param name="store">Where tables are kept.</param>
 /// <param name="anew">True to run what is stored too, and store it again.</param>
-public sealed class StoringRunner(IEnsembleRunner inner, EnsembleStore store, bool anew = false) : IEnsembleRunner
+internal sealed class StoringRunner(IEnsembleRunner inner, EnsembleStore store, bool anew = false) : IEnsembleRunner
 {
     /// <summary>How many histories were taken from the store.</summary>
     public long Stored { get; private set; }
@@ -14,7 +14,6 @@ public sealed class StoringRunner(IEnsembleRunner inner, EnsembleStore store, bo
     /// <summary>Why a table could not be kept; null if all were.</summary>
     public string? NotKept { get; private set; }
 
-    /// <inheritdoc/>
     public async Task<Ensemble> Run(EnsemblePlan plan, IProgress<EnsembleProgress>? progress = null, CancellationToken cancel = default)
     {
         if (!anew && store.Find(plan) is { } known)
@@ -26,7 +25,6 @@ public sealed class StoringRunner(IEnsembleRunner inner, EnsembleStore store, bo
         return Keep(await inner.Run(plan, progress, cancel).ConfigureAwait(false));
     }
 
-    /// <inheritdoc/>
     public async IAsyncEnumerable<Ensemble> RunAll(
         IReadOnlyList<EnsemblePlan> plans,
         IProgress<EnsembleProgress>? progress = null,

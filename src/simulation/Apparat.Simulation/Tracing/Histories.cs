@@ -14,9 +14,8 @@ public static class Histories
     }
 
     /// <summary>Tells the same run as <see cref="Tell(Scenario, ulong, int)"/>, and keeps the <see cref="Roll.Motives"/> of its votes.</summary>
-    public static Trace TellWithMotives(Scenario world, ulong seed, int number)
+    internal static Trace TellWithMotives(Scenario world, ulong seed, int number)
     {
-        ArgumentNullException.ThrowIfNull(world);
         var compiled = new CompiledScenario(world);
         var loop = new TurnLoop(compiled);
         loop.State.Tally.KeepMotives();
@@ -29,7 +28,6 @@ public static class Histories
     /// <summary>The same, and shows each turn to another observer too.</summary>
     internal static Trace TellObserved(Scenario world, ulong seed, int number, IRunObserver? other)
     {
-        ArgumentNullException.ThrowIfNull(world);
         var compiled = new CompiledScenario(world);
         var reasons = new ReasonFinder(compiled);
         return Play(compiled, reasons.Loop, seed, number, reasons, other) with
@@ -66,7 +64,7 @@ public static class Histories
     }
 
     /// <summary>The phases of a turn in the order in which they run.</summary>
-    public static ImmutableArray<string> Schedule(Scenario world) => [.. new TurnLoop(new CompiledScenario(world)).Schedule];
+    internal static ImmutableArray<string> Schedule(Scenario world) => [.. new TurnLoop(new CompiledScenario(world)).Schedule];
 
     /// <summary>The running fingerprint of a run after each turn: of everything that happened, and of the whole state.</summary>
     internal static ImmutableArray<Fingerprint> TurnFingerprints(Scenario world, ulong seed, int number)

@@ -1,7 +1,7 @@
 namespace Apparat.Studies;
 
 /// <summary>The results simulated so far, looked up by their plan.</summary>
-public sealed class EnsembleSet
+internal sealed class EnsembleSet
 {
     private readonly Dictionary<string, List<Ensemble>> _byWorld = [];
 
@@ -11,7 +11,6 @@ public sealed class EnsembleSet
     /// <summary>Adds a table.</summary>
     public void Add(Ensemble ensemble)
     {
-        ArgumentNullException.ThrowIfNull(ensemble);
         if (!_byWorld.TryGetValue(WorldOf(ensemble.Plan), out var tables))
             _byWorld[WorldOf(ensemble.Plan)] = tables = [];
         tables.Add(ensemble);
@@ -23,7 +22,6 @@ public sealed class EnsembleSet
     /// </summary>
     public Rows Rows(EnsemblePlan plan)
     {
-        ArgumentNullException.ThrowIfNull(plan);
         var places = new SortedDictionary<int, (Ensemble Table, int Row)>();
         var wanted = plan.Numbers.ToHashSet();
         foreach (var table in TablesOf(plan))
@@ -43,7 +41,6 @@ public sealed class EnsembleSet
     /// </summary>
     public IReadOnlyList<Ensemble> Disjoint(EnsemblePlan plan)
     {
-        ArgumentNullException.ThrowIfNull(plan);
         var seen = new HashSet<int>();
         var disjoint = new List<Ensemble>();
         foreach (var table in TablesOf(plan).OrderByDescending(t => t.Runs))
@@ -62,7 +59,6 @@ public sealed class EnsembleSet
     /// </summary>
     public IReadOnlyList<EnsemblePlan> Missing(IEnumerable<EnsemblePlan> wanted)
     {
-        ArgumentNullException.ThrowIfNull(wanted);
         var missing = new List<EnsemblePlan>();
         foreach (var world in wanted.GroupBy(WorldOf))
         {
@@ -81,18 +77,15 @@ public sealed class EnsembleSet
     /// <summary>
     /// By what a version is found: scenario, amendment and seed. Runs of one version and number are the same run in any table.
     /// </summary>
-    public static string WorldOf(EnsemblePlan plan)
-    {
-        ArgumentNullException.ThrowIfNull(plan);
-        return $"{plan.Scenario.Name}|{plan.Scenario.Digest}|{plan.Scenario.ReplayUntil?.DayNumber}|{plan.WorldName}|{plan.Seed}";
-    }
+    public static string WorldOf(EnsemblePlan plan) =>
+        $"{plan.Scenario.Name}|{plan.Scenario.Digest}|{plan.Scenario.ReplayUntil?.DayNumber}|{plan.WorldName}|{plan.Seed}";
 
     private IEnumerable<Ensemble> TablesOf(EnsemblePlan plan) =>
         _byWorld.TryGetValue(WorldOf(plan), out var tables) ? tables.Where(t => t.Plan.Watched.Covers(plan.Watched)) : [];
 }
 
 /// <summary>Some runs of one version, gathered from the tables they are in.</summary>
-public sealed class Rows
+internal sealed class Rows
 {
     private readonly ImmutableArray<(Ensemble Table, int Row)> _places;
 
@@ -132,8 +125,6 @@ public sealed class Rows
     /// <summary>The runs that two versions have in common, paired by number.</summary>
     public static (Rows First, Rows Second) Paired(Rows first, Rows second)
     {
-        ArgumentNullException.ThrowIfNull(first);
-        ArgumentNullException.ThrowIfNull(second);
         var common = first.Numbers.ToHashSet();
         common.IntersectWith(second.Numbers);
         return (first.Only(common), second.Only(common));
@@ -142,7 +133,6 @@ public sealed class Rows
     /// <summary>Those of the runs whose number is among the given ones.</summary>
     public Rows Only(IReadOnlySet<int> numbers)
     {
-        ArgumentNullException.ThrowIfNull(numbers);
         var kept = Enumerable.Range(0, Count).Where(i => numbers.Contains(Numbers[i])).ToArray();
         return kept.Length == Count ? this : new Rows(World, Version, [.. kept.Select(i => Numbers[i])], [.. kept.Select(i => _places[i])]);
     }

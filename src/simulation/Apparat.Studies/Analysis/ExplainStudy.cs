@@ -2,7 +2,7 @@ namespace Apparat.Studies;
 
 /// <summary>The main job: how far does an office explain an outcome. Composes the windows, the shares, the matrix and the table of rivals,
 /// and asks for every version once, for all of them together.</summary>
-public sealed class ExplainStudy : IStudy<Explanation>
+internal sealed class ExplainStudy : IStudy<Explanation>
 {
     private readonly Scenario _scenario;
     private readonly Question _question;
@@ -26,7 +26,6 @@ public sealed class ExplainStudy : IStudy<Explanation>
     /// <exception cref="ArgumentException">The scenario has no question, or its main outcome is no outcome of it.</exception>
     public ExplainStudy(Scenario scenario, ulong seed, ExplainSizes? sizes = null, RecordedRow? record = null)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         _scenario = scenario;
         _seed = seed;
         _sizes = sizes ?? new ExplainSizes();
@@ -125,10 +124,8 @@ public sealed class ExplainStudy : IStudy<Explanation>
 
     private IEnumerable<EnsemblePlan> Wanted(EnsembleSet soFar) => Parts(soFar).SelectMany(p => p.Plans);
 
-    /// <inheritdoc/>
     public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
     {
-        ArgumentNullException.ThrowIfNull(soFar);
         // Which runs are followed, and which assumptions are worst, is known only when the main outcome has been simulated.
         return Missing(MainPairs.Concat(_windows.SelectMany(w => w.Plans()))) is { Count: > 0 } first ? first
             : Missing(Wanted(soFar)) is { Count: > 0 } missing ? missing
@@ -139,10 +136,8 @@ public sealed class ExplainStudy : IStudy<Explanation>
             soFar.Missing(plans.Select(p => p with { Watched = p.Watched.And(Watched.Only(_question.Headline, _question.Fall)) }));
     }
 
-    /// <inheritdoc/>
     public Explanation Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var windows = _windows.Select(w => w.Read(ensembles)).ToImmutableArray();
         var (asItWas, struck) = _windows[0].Pair;
         var attacks = _attacks.SelectMany(a => a.Plans(ensembles)).ToList();

@@ -16,9 +16,8 @@ public sealed record WorldRun(string Name, long Runs, Fingerprint Fingerprint)
     public ImmutableArray<DeedCount> Deeds { get; init; } = [];
 
     /// <summary>The versions of some plans as far as they were run, each once, in the order in which they are first wanted.</summary>
-    public static ImmutableArray<WorldRun> Of(IEnumerable<EnsemblePlan> plans, EnsembleSet ensembles)
+    internal static ImmutableArray<WorldRun> Of(IEnumerable<EnsemblePlan> plans, EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         return
         [
             .. new EnsembleSet()

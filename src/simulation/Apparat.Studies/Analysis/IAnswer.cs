@@ -1,7 +1,7 @@
 namespace Apparat.Studies;
 
 /// <summary>What cautions can inspect in any answer. An answer leaves empty what it does not have.</summary>
-public interface IAnswer
+internal interface IAnswer
 {
     /// <summary>What it answers, in a line.</summary>
     string Title { get; }

@@ -3,7 +3,7 @@ namespace Apparat.Studies;
 /// <summary>
 /// A study plans runs and reads their results, but simulates nothing itself. One-shot and adaptive studies have the same shape.
 /// </summary>
-public interface IStudy<TAnswer>
+internal interface IStudy<TAnswer>
 {
     /// <summary>What is still to be run; nothing when the question can be answered.</summary>
     IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar);

@@ -1,27 +1,20 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Text.Json.Nodes;
 
 namespace Apparat.Studies;
 
 /// <summary>Stress tests as a report section and as JSON.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Attacks
+internal static class Attacks
 {
     /// <summary>A section with a table a main outcome.</summary>
     /// <param name="tables">The tables.</param>
     /// <param name="words">Puts provisions into a report's own words; by their numbers unless given.</param>
-    public static Section Section(IReadOnlyList<AttackTable> tables, Func<string, string>? words = null)
-    {
-        ArgumentNullException.ThrowIfNull(tables);
-        return new("attacks", "Stress test: does the answer survive worse assumptions?", [.. Blocks(tables, words ?? (text => text))]);
-    }
+    public static Section Section(IReadOnlyList<AttackTable> tables, Func<string, string>? words = null) =>
+        new("attacks", "Stress test: does the answer survive worse assumptions?", [.. Blocks(tables, words ?? (text => text))]);
 
     /// <summary>A table for machines.</summary>
-    public static JsonObject ToJson(AttackTable table)
-    {
-        ArgumentNullException.ThrowIfNull(table);
-        return new()
+    public static JsonObject ToJson(AttackTable table) =>
+        new()
         {
             ["has_answer"] = table.HasAnswer,
             ["screened"] = table.Screened,
@@ -40,7 +33,6 @@ public static class Attacks
                 }),
             ]),
         };
-    }
 
     private static IEnumerable<ReportBlock> Blocks(IReadOnlyList<AttackTable> tables, Func<string, string> words)
     {

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using System.Text.Json.Nodes;
 
 namespace Apparat.Studies;
 
 /// <summary>The exact terms of comparisons, as tables and as JSON.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Passports
+internal static class Passports
 {
     // Above this number, comparisons share one table and what they have in common is said once.
     private const int Boxes = 8;
@@ -15,7 +13,6 @@ public static class Passports
     /// <param name="words">Puts what the model calls by short names into a report's own words; as it is unless given.</param>
     public static Section Section(IReadOnlyList<Passport> passports, Func<string, string>? words = null)
     {
-        ArgumentNullException.ThrowIfNull(passports);
         words ??= text => text;
         return new(
             "passports",
@@ -42,7 +39,6 @@ public static class Passports
     /// <param name="words">Puts what the model calls by short names into a report's own words; as it is unless given.</param>
     public static Folded Rows(string summary, IReadOnlyList<Passport> passports, Func<string, string>? words = null)
     {
-        ArgumentNullException.ThrowIfNull(passports);
         words ??= text => text;
         var said = passports.Select(p => SharedItems(p, words).ToList()).ToList();
         var common = said.Count == 0 ? [] : said[0].Where(l => said.TrueForAll(x => x.Contains(l))).ToList();
@@ -98,10 +94,8 @@ public static class Passports
     }
 
     /// <summary>A passport for machines.</summary>
-    public static JsonObject ToJson(Passport passport)
-    {
-        ArgumentNullException.ThrowIfNull(passport);
-        return new()
+    public static JsonObject ToJson(Passport passport) =>
+        new()
         {
             ["comparison"] = passport.Comparison,
             ["antecedent"] = passport.Antecedent,
@@ -114,7 +108,6 @@ public static class Passports
             ["checkable"] = Array(passport.Checkable),
             ["is_in_first"] = passport.IsInFirst,
         };
-    }
 
     /// <summary>Reads a passport back.</summary>
     /// <exception cref="InvalidOperationException">It is none.</exception>

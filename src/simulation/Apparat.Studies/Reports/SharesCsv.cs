@@ -4,7 +4,7 @@ using System.Text;
 namespace Apparat.Studies;
 
 /// <summary>The shares run by run, as CSV: what means and standard errors are made of.</summary>
-public static class SharesCsv
+internal static class SharesCsv
 {
     /// <summary>
     /// One row per run and replacement: number, weight, baseline, factors and chance, the last three adding up to 1. A column's weighted

@@ -8,7 +8,7 @@ internal sealed record ExplanationCall(string Scenario) : ScenarioCall(Scenario)
         var onlySaved = new Simulator(() =>
             throw new RefusedCallException($"The saved results are out of date. To renew them: apparat explain {Scenario} --save --force")
         );
-        var explained = Explain.Run(new(Scenario), onlySaved, beforeTheRuns: null, cancel).GetAwaiter().GetResult();
+        var explained = Explain.Run(new(Scenario) { IsOnSite = true }, onlySaved, beforeTheRuns: null, cancel).GetAwaiter().GetResult();
         var (answer, results, claims) = (explained.Answer, explained.Results, AskRecordCall.ClaimsOf(open));
         var scenario = results.Trials.Scenario;
         var lesson = new LessonHandouts(scenario, [.. answer.Opening, answer.OnTheModel(results)], claims.ForLesson(scenario.Cards), on =>
@@ -18,7 +18,7 @@ internal sealed record ExplanationCall(string Scenario) : ScenarioCall(Scenario)
         var citing = new FactCitationWording(scenario, inFull: true);
         var view = new ExplanationView(
             scenario.Question!.Text,
-            (explained.Page(isOnSite: true) with { MovingPicture = MovingPicture.Place }).Article.ToString(),
+            (explained.Page() with { MovingPicture = MovingPicture.Place }).Article.ToString(),
             SiteWatch.Of(open, explained.Saved!, RealEvent.Of(WatchCall.WatcherOf(open).Machine, answer.Votes, claims.Record)),
             [.. scenario.Cards.Select(c => new MechanismCardView(c.Name, c.Worked, c.Played, Facts(c.Evidence), Facts(c.Counter)))],
             [.. menu.GroupBy(entry => entry.Group, entry => entry.Question).Select(group => new WhatIfGroup(group.Key, [.. group]))],

@@ -4,7 +4,7 @@ namespace Apparat.Linting;
 /// <param name="Passes">True if those who amend can; false if they cannot as they usually meet; null if the charter does not say who amends.</param>
 /// <param name="Route">What it takes, a sentence each without full stop.</param>
 /// <param name="Blockers">Who can stop it, a sentence each without full stop.</param>
-public sealed record AmendmentPassage(bool? Passes, ImmutableArray<string> Route, ImmutableArray<string> Blockers)
+internal sealed record AmendmentPassage(bool? Passes, ImmutableArray<string> Route, ImmutableArray<string> Blockers)
 {
     /// <summary>Each way to amend, as data.</summary>
     public ImmutableArray<AmendmentVote> Votes { get; init; } = [];
@@ -15,9 +15,6 @@ public sealed record AmendmentPassage(bool? Passes, ImmutableArray<string> Route
     /// <param name="losers">Names of those who lose by it.</param>
     public static AmendmentPassage Of(LintContext charter, IReadOnlySet<ClauseId> touched, IReadOnlySet<string> losers)
     {
-        ArgumentNullException.ThrowIfNull(charter);
-        ArgumentNullException.ThrowIfNull(touched);
-        ArgumentNullException.ThrowIfNull(losers);
         var amending = charter.Norms<AmendmentNorm>().Where(a => a.Norm.Clauses.IsEmpty && a.Norm.By is not null).ToList();
         if (amending.Count == 0)
             return new AmendmentPassage(null, ["the rules do not say who can change them, though the law may"], []);
@@ -106,7 +103,7 @@ public sealed record AmendmentPassage(bool? Passes, ImmutableArray<string> Route
 /// <param name="Needed">The votes it takes.</param>
 /// <param name="Present">The votes that are usually cast.</param>
 /// <param name="Gates">Who else can stop it, how, and under which provision.</param>
-public sealed record AmendmentVote(
+internal sealed record AmendmentVote(
     string Provision,
     AmendmentNorm Terms,
     int Needed,

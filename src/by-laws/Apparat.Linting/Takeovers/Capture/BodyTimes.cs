@@ -11,7 +11,7 @@ namespace Apparat.Linting;
 /// Average number of appointments, if the captor fills their part of the seats and other new members side with a sitting one. Infinite if
 /// the captor fills none.
 /// </param>
-public sealed record BodyTimes(Organ Body, int Needed, int? ByTerms, double? OneByOne, double Refills)
+internal sealed record BodyTimes(Organ Body, int Needed, int? ByTerms, double? OneByOne, double Refills)
 {
     // Nobody waits for more.
     private const double MostTold = 1e6;
@@ -19,7 +19,6 @@ public sealed record BodyTimes(Organ Body, int Needed, int? ByTerms, double? One
     /// <summary>The times of the largest body of a group that a captor holds the hub of; null if it has no body of two seats or more.</summary>
     public static BodyTimes? Of(LintContext charter, IReadOnlySet<int> nodes, int hub)
     {
-        ArgumentNullException.ThrowIfNull(charter);
         var body = nodes
             .SelectMany(n => charter.Graph.Nodes[n].Organs)
             .Select(charter.Seated)

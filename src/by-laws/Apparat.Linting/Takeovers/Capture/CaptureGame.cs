@@ -18,20 +18,20 @@ public sealed record SeatClass(string Name, int Seats, OrganId? Organ = null, bo
 /// <summary>Seats that count together: a body with the offices that head it, a joint meeting.</summary>
 /// <param name="Name">The name of the organ.</param>
 /// <param name="Classes">The classes of seats counted, by index.</param>
-public sealed record Bloc(string Name, ImmutableArray<int> Classes);
+internal sealed record Bloc(string Name, ImmutableArray<int> Classes);
 
 /// <summary>The number of seats in a bloc that is enough to act in its name.</summary>
-public readonly record struct Hurdle(int Bloc, int Quota);
+internal readonly record struct Hurdle(int Bloc, int Quota);
 
 /// <summary>Seats that a captor gains once all conditions (keys) hold. A key holds when any one of its hurdles is met.</summary>
 /// <param name="Class">The class handed over.</param>
 /// <param name="Seats">How many of its seats.</param>
 /// <param name="Keys">All are needed; any hurdle of a key is enough for it.</param>
 /// <param name="Provision">By what.</param>
-public sealed record Grant(int Class, int Seats, ImmutableArray<ImmutableArray<Hurdle>> Keys, string Provision);
+internal sealed record Grant(int Class, int Seats, ImmutableArray<ImmutableArray<Hurdle>> Keys, string Provision);
 
 /// <summary>Seats of a class chosen part by part by the single members of a bloc: each held seat there brings its part here, rounded down.</summary>
-public sealed record Delegation(int Class, int By, int Seats, string Provision);
+internal sealed record Delegation(int Class, int By, int Seats, string Provision);
 
 /// <summary>
 /// A charter as a captor sees it: which seats give control of which other seats. It asks whether a power decides, never how often it is
@@ -39,7 +39,7 @@ public sealed record Delegation(int Class, int By, int Seats, string Provision);
 /// has no more than its own clauses give it. Votes that an organ holds in a body are cast there by those who can make that organ act;
 /// only the dispersed ones can be started from.
 /// </summary>
-public sealed class CaptureGame
+internal sealed class CaptureGame
 {
     private const int DeepestReference = 4;
 
@@ -145,11 +145,7 @@ public sealed class CaptureGame
         IReadOnlySet<string>? struck,
         Func<Parameter, double>? mean,
         IReadOnlySet<int>? about
-    )
-    {
-        ArgumentNullException.ThrowIfNull(graph);
-        return new GameBuilder(graph, struck ?? ImmutableHashSet<string>.Empty, mean ?? (p => p.Prior.Mean), about).Game();
-    }
+    ) => new GameBuilder(graph, struck ?? ImmutableHashSet<string>.Empty, mean ?? (p => p.Prior.Mean), about).Game();
 
     private sealed class GameBuilder
     {

@@ -4,22 +4,8 @@ namespace Apparat.Linting;
 /// How fast a captor's supporters spread through a charter, on average: a <see cref="Pipeline"/> read from the selection matrix, the
 /// terms and the turnover. Every seat that comes up is taken to be refilled, so these are the shortest times the calendar allows.
 /// </summary>
-public static class CaptureTime
+internal static class CaptureTime
 {
-    /// <summary>The pipeline of a charter from the moment some nodes act for the captor.</summary>
-    /// <param name="matrix">Who chooses whom.</param>
-    /// <param name="captors">Nodes that act for the captor from the first day.</param>
-    /// <param name="mean">Mean of a parameter.</param>
-    /// <param name="usual">Turnover per seat and month where seats are held at pleasure and the charter gives none.</param>
-    /// <param name="lost">True for the reverse: all other nodes are captured, and the captors' nodes have just gone to others.</param>
-    public static (Pipeline Pipeline, ImmutableArray<int> Order) Of(
-        SelectionMatrix matrix,
-        IReadOnlySet<int> captors,
-        Func<Parameter, double> mean,
-        double usual,
-        bool lost = false
-    ) => Of(matrix, captors, mean, usual, lost, among: null);
-
     /// <summary>The same where only the shares of some nodes matter.</summary>
     internal static (Pipeline Pipeline, ImmutableArray<int> Order) Of(
         SelectionMatrix matrix,
@@ -30,7 +16,6 @@ public static class CaptureTime
         IReadOnlySet<int>? among
     )
     {
-        ArgumentNullException.ThrowIfNull(matrix);
         var order = Order(matrix, captors, among);
         var place = order.Select((node, i) => (node, i)).ToDictionary(x => x.node, x => x.i);
         return (
@@ -78,8 +63,6 @@ public static class CaptureTime
     /// <summary>The classes in which an organ's seats retire, and the months between two of them; null if they do not retire in turn.</summary>
     public static (ImmutableArray<int> Classes, int Every)? Rotation(InfluenceGraph graph, Organ organ)
     {
-        ArgumentNullException.ThrowIfNull(graph);
-        ArgumentNullException.ThrowIfNull(organ);
         var rotation = graph
             .Index.NormsAbout(graph.WhoMeets(organ.Id))
             .Select(n => n.Norm)
@@ -105,8 +88,6 @@ public static class CaptureTime
     /// </summary>
     public static double? MonthsOneByOne(LintContext charter, Organ organ, int needed)
     {
-        ArgumentNullException.ThrowIfNull(charter);
-        ArgumentNullException.ThrowIfNull(organ);
         var turnover = Math.Min(organ.Turnover is { } own ? charter.Mean(own) : charter.UsualTurnover, 0.999);
         return turnover > 0 && IndependentTurnover.Continuous(organ.Seats, needed, turnover) <= Pipeline.Longest
             ? charter.MonthsToVacate(organ.Seats, needed, turnover)

@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>Minimum feedback set: the fewest provisions whose removal breaks every selection loop. The result is exact.</summary>
-public static class CircleCut
+internal static class CircleCut
 {
     private const int Deepest = 6;
     private const int Most = 24;
@@ -12,7 +12,6 @@ public static class CircleCut
     /// </summary>
     public static ImmutableArray<ImmutableArray<string>> Of(InfluenceGraph graph, IEnumerable<InfluenceEdge> among)
     {
-        ArgumentNullException.ThrowIfNull(graph);
         var edges = among.ToList();
         var cuts = new List<ImmutableArray<string>>();
         for (var depth = Apart(graph, edges, Deepest); depth <= Deepest && cuts.Count == 0; depth++)

@@ -4,7 +4,7 @@ namespace Apparat.Linting;
 /// The seats that a captor ends up with: each controlled body adds the seats it fills, until nothing changes. Starting with more never
 /// gives less. An instance serves one search and is not thread-safe.
 /// </summary>
-public sealed class Closure
+internal sealed class Closure
 {
     private readonly CaptureGame _game;
     private readonly (int By, int Class, int Seats, int Size, string Provision)[] _delegations;
@@ -22,7 +22,6 @@ public sealed class Closure
     /// <summary>Prepares a game.</summary>
     public Closure(CaptureGame game)
     {
-        ArgumentNullException.ThrowIfNull(game);
         _game = game;
         _delegations = [.. game.Delegations.Select(d => (d.By, d.Class, d.Seats, Math.Max(1, game.Size(d.By)), d.Provision))];
         _granted = new int[game.Classes.Length];
@@ -58,14 +57,6 @@ public sealed class Closure
         var held = new int[_game.Classes.Length];
         Of(bought, held, null);
         return held;
-    }
-
-    /// <summary>In which order what is handed over: the grants and delegations as they come, with how many seats they bring.</summary>
-    public IReadOnlyList<(string Provision, int Class, int Seats)> Order(ReadOnlySpan<int> bought)
-    {
-        var order = new List<(string, int, int)>();
-        Of(bought, new int[_game.Classes.Length], order);
-        return order;
     }
 
     /// <summary>True if a hurdle is met by the seats held.</summary>

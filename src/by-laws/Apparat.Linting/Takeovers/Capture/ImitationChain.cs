@@ -4,7 +4,7 @@ namespace Apparat.Linting;
 /// Seats refilled one at a time: the new holder supports the captor with a fixed probability, and otherwise sides with another member
 /// picked at random. A birth-death chain with exact hitting times.
 /// </summary>
-public static class ImitationChain
+internal static class ImitationChain
 {
     /// <summary>Expected single-seat refills until the number of clients reaches a goal; infinite if it never does.</summary>
     /// <param name="seats">Seats of the body, at least 2.</param>

@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>The time until a number of seats are replaced, if each turns over independently and the captor fills them all.</summary>
-public static class IndependentTurnover
+internal static class IndependentTurnover
 {
     /// <summary>Expected months, exactly: the k-th of n geometric waiting times, summed until what is left is below 1e-13.</summary>
     /// <param name="seats">Seats of the body, n.</param>

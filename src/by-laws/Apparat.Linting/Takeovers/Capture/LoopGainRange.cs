@@ -4,10 +4,10 @@ namespace Apparat.Linting;
 /// <param name="AtMeans">With every share at the mean of its prior.</param>
 /// <param name="Low">5% of the draws lie below.</param>
 /// <param name="High">5% of the draws lie above.</param>
-public readonly record struct LoopGainRange(double AtMeans, double Low, double High);
+internal readonly record struct LoopGainRange(double AtMeans, double Low, double High);
 
 /// <summary>The loop strengths of all nodes, at the average compliance rates and over draws from their priors.</summary>
-public sealed class LoopGains
+internal sealed class LoopGains
 {
     /// <summary>
     /// How many draws the ranges rest on: the middle of each equal slice of every prior, in an order of its own (Latin hypercube). They know a
@@ -37,7 +37,6 @@ public sealed class LoopGains
 
     internal LoopGains(InfluenceGraph graph, Func<Parameter, Distribution>? priorOf, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(graph);
         _priors = graph
             .Organs.SelectMany(o => SharesOn(graph, o.Id))
             .DistinctBy(p => p.Share.Name)

@@ -20,7 +20,7 @@ public readonly record struct People(int? AtMeans, int Low, int High)
 /// <param name="Members">How many may vote.</param>
 /// <param name="Present">How many usually turn up.</param>
 /// <param name="Majority">What carries.</param>
-public sealed record MemberMeeting(int Members, int Present, Majority Majority)
+internal sealed record MemberMeeting(int Members, int Present, Majority Majority)
 {
     /// <summary>
     /// Nobody brings more people of one will than this: the electorate of a country is no roll to be flooded, has no employer, and holds no
@@ -103,7 +103,6 @@ public sealed record MemberMeeting(int Members, int Present, Majority Majority)
         IReadOnlySet<string>? struck = null
     )
     {
-        ArgumentNullException.ThrowIfNull(graph);
         var value = mean ?? (p => p.Prior.Mean);
         var members = graph.WhoMeets(organ);
         var body = graph.Charter[members];
@@ -131,8 +130,6 @@ public sealed record MemberMeeting(int Members, int Present, Majority Majority)
     /// <summary>How many people something takes over the priors of members and turnout: every pair of equal slices of the two.</summary>
     public static People Range(LintContext charter, OrganId organ, Majority majority, Func<MemberMeeting, int?> people)
     {
-        ArgumentNullException.ThrowIfNull(charter);
-        ArgumentNullException.ThrowIfNull(people);
         var body = charter.Charter[charter.Graph.WhoMeets(organ)];
         var usual = charter.Meeting(organ, majority);
         var middle = people(usual);

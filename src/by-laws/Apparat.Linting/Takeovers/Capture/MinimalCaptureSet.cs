@@ -19,7 +19,7 @@ public sealed record CaptureSets(
 /// <see cref="CaptureGameSplitter"/>. Seats of a class are alike, so a state counts them; each step meets one more hurdle; states reached before
 /// are not opened again; the bound is <see cref="CaptureLowerBound"/>.
 /// </summary>
-public static class MinimalCaptureSet
+internal static class MinimalCaptureSet
 {
     private const int MostSets = 64;
     private const int MostVisits = 20_000;
@@ -45,8 +45,6 @@ public static class MinimalCaptureSet
     )
     {
         work = 0;
-        ArgumentNullException.ThrowIfNull(game);
-        ArgumentNullException.ThrowIfNull(target);
         if (target.Any(h => h.Quota > game.Size(h.Bloc)))
             return new CaptureSets(null, [], IsExact: true, CaptureLowerBound.Never, 0);
         var parts = new List<CaptureSets>();

@@ -8,7 +8,7 @@ namespace Apparat.Linting;
 /// <param name="Renewed">Part of its seats refilled at a renewal, in [0,1].</param>
 /// <param name="Start">Share of its seats that is ours at the start.</param>
 /// <param name="IsCaptor">True for the captor's own node, whose share stays as it is.</param>
-public sealed record PipelineNode(
+internal sealed record PipelineNode(
     string Name,
     ImmutableArray<(int Node, double Share)> Feeders,
     double Turnover = 0,
@@ -23,7 +23,7 @@ public sealed record PipelineNode(
 /// feeders hold, by its turnover or at its renewals. Nodes are brought up to date in the order given, so a node later in the list sees
 /// this month's shares of those before it.
 /// </summary>
-public sealed class Pipeline(ImmutableArray<PipelineNode> nodes)
+internal sealed class Pipeline(ImmutableArray<PipelineNode> nodes)
 {
     /// <summary>The longest time that is waited for, in months: 100 years.</summary>
     public const int Longest = 1200;
@@ -59,7 +59,6 @@ public sealed class Pipeline(ImmutableArray<PipelineNode> nodes)
     /// <summary>The first month in which something is true of the shares; null if it is not within <paramref name="atMost"/> months.</summary>
     public int? FirstWhen(Func<double[], bool> holds, int atMost = Longest)
     {
-        ArgumentNullException.ThrowIfNull(holds);
         var month = 0;
         foreach (var share in Months().Take(atMost + 1))
         {

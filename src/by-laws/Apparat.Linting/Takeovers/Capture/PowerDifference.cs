@@ -5,7 +5,7 @@ namespace Apparat.Linting;
 /// <param name="Gained">What can be done now and could not be before.</param>
 /// <param name="Losers">Names of those who lose a hold.</param>
 /// <param name="Weight">Holds lost, each by the part of its uses in which it really decided.</param>
-public sealed record PowerDifference(
+internal sealed record PowerDifference(
     ImmutableArray<string> Lost,
     ImmutableArray<string> Gained,
     ImmutableHashSet<string> Losers,
@@ -15,8 +15,6 @@ public sealed record PowerDifference(
     /// <summary>The difference from one charter to another with the same organs.</summary>
     public static PowerDifference Of(LintContext before, LintContext after)
     {
-        ArgumentNullException.ThrowIfNull(before);
-        ArgumentNullException.ThrowIfNull(after);
         var (had, has) = (Holds(before), Holds(after));
         var (could, can) = (Acts(before), Acts(after));
         var lost = had.Where(h => !has.ContainsKey(h.Key)).ToList();

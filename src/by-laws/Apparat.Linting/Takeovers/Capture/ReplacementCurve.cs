@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>How much of a body has been replaced after some time, when each seat turns over independently.</summary>
-public static class ReplacementCurve
+internal static class ReplacementCurve
 {
     /// <summary>Expected share in [0,1] of seats replaced at least once by a month.</summary>
     /// <param name="turnover">Probability in [0,1] that a seat changes hands in a month.</param>

@@ -7,7 +7,7 @@ namespace Apparat.Linting;
 /// <param name="MonthsFromOneSeat">r3: months until all is had, starting from the hub alone; null if not within 100 years.</param>
 /// <param name="RootPaths">r4: ways of selection from outside to the hub, no two sharing a step.</param>
 /// <param name="Recovery">Probability that the captor has no majority among the hub's selectors, some months after losing the hub.</param>
-public sealed record Robustness(
+internal sealed record Robustness(
     int? CaptureCost,
     double CostShare,
     double OutsideInfluence,
@@ -22,8 +22,6 @@ public sealed record Robustness(
     /// <summary>Measures a group of nodes with its hub.</summary>
     public static Robustness Of(LintContext charter, IReadOnlySet<int> nodes, int hub)
     {
-        ArgumentNullException.ThrowIfNull(charter);
-        ArgumentNullException.ThrowIfNull(nodes);
         var matrix = charter.Gains.Matrix;
         var cost = charter.CostOf(nodes).Size;
         return new Robustness(

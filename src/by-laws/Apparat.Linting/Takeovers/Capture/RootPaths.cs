@@ -3,12 +3,11 @@ namespace Apparat.Linting;
 /// <summary>
 /// Counts the edge-disjoint paths of selection from outside to a node. A captor must break that many links to cut it off.
 /// </summary>
-public static class RootPaths
+internal static class RootPaths
 {
     /// <summary>The number of edge-disjoint paths (Menger 1927), by augmenting paths; roots, lots and branches are outside.</summary>
     public static int Count(SelectionMatrix matrix, int node)
     {
-        ArgumentNullException.ThrowIfNull(matrix);
         if (matrix.IsRoot(node))
             return 0;
         // Searched from the node back to the outside, so that only those who have a say in it are looked at.

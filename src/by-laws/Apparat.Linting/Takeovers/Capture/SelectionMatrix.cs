@@ -8,7 +8,7 @@ namespace Apparat.Linting;
 /// where there is no other. Roots choose themselves. A body and its head choose themselves as far as either comes back to itself: a chair
 /// elected by a board that others elect does not.
 /// </summary>
-public sealed class SelectionMatrix
+internal sealed class SelectionMatrix
 {
     private readonly (int Node, double Share)[][] _rows;
     private readonly double[] _outside;
@@ -61,12 +61,7 @@ public sealed class SelectionMatrix
     public static SelectionMatrix Of(InfluenceGraph graph, Func<Parameter, double> value) => Of(graph, (_, p) => value(p));
 
     /// <summary>The matrix for given values of the shares by name of provision, so that one can be struck among several that share a parameter.</summary>
-    public static SelectionMatrix Of(InfluenceGraph graph, Func<string, Parameter, double> value)
-    {
-        ArgumentNullException.ThrowIfNull(graph);
-        ArgumentNullException.ThrowIfNull(value);
-        return new SelectionMatrix(graph, value);
-    }
+    public static SelectionMatrix Of(InfluenceGraph graph, Func<string, Parameter, double> value) => new SelectionMatrix(graph, value);
 
     /// <summary>One row for other values of the shares: who chooses the seats of a node, and the part that nobody the charter knows does.</summary>
     internal ((int Node, double Share)[] By, double Outside) Row(InfluenceNode node, Func<string, Parameter, double> value)

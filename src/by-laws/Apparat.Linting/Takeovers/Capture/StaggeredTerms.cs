@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>A body whose classes come up one after the other: a cap on the speed of capture, whatever the votes.</summary>
-public static class StaggeredTerms
+internal static class StaggeredTerms
 {
     /// <summary>
     /// Months until a number of seats have come up, if every seat that comes up goes to the captor; null if there are fewer seats than
@@ -12,7 +12,6 @@ public static class StaggeredTerms
     /// <param name="needed">Seats needed.</param>
     public static int? MonthsToCapture(IReadOnlyList<int> classes, int months, int needed)
     {
-        ArgumentNullException.ThrowIfNull(classes);
         var ours = 0;
         for (var i = 0; i < classes.Count; i++)
         {

@@ -3,7 +3,7 @@ namespace Apparat.Linting;
 /// <summary>
 /// Who ultimately selects each node, when every chooser is traced back to their own choosers: the absorption matrix (I-Q)^-1 R.
 /// </summary>
-public sealed class UltimateSelection
+internal sealed class UltimateSelection
 {
     private readonly SortedList<int, double>[] _ends;
 
@@ -31,11 +31,7 @@ public sealed class UltimateSelection
     public SelectionMatrix Matrix { get; }
 
     /// <summary>Works it out for every node.</summary>
-    public static UltimateSelection Of(SelectionMatrix matrix)
-    {
-        ArgumentNullException.ThrowIfNull(matrix);
-        return new UltimateSelection(matrix, new SelectionCircles(matrix));
-    }
+    public static UltimateSelection Of(SelectionMatrix matrix) => new UltimateSelection(matrix, new SelectionCircles(matrix));
 
     /// <summary>The same where the groups are known.</summary>
     internal static UltimateSelection Of(SelectionMatrix matrix, SelectionCircles circles) => new(matrix, circles);
@@ -43,11 +39,6 @@ public sealed class UltimateSelection
     /// <summary>The roots that select a share of a node, in the order of the charter.</summary>
     public IEnumerable<(int Root, double Share)> RootsOf(int node) =>
         _ends[node].Where(e => e.Key != Matrix.Size).Select(e => (e.Key, e.Value));
-
-    /// <summary>
-    /// Share in [0,1] of a node's seats that a root ultimately selects; a root selects itself, and other nodes ultimately select nothing.
-    /// </summary>
-    public double ByRoot(int node, int root) => root == Matrix.Size ? 0 : _ends[node].GetValueOrDefault(root);
 
     /// <summary>Share in [0,1] that comes from outside the charter: lot, branches, what provisions do not decide.</summary>
     public double ByOutside(int node) => _ends[node].GetValueOrDefault(Matrix.Size);

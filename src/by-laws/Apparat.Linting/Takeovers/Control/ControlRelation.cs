@@ -8,7 +8,7 @@ namespace Apparat.Linting;
 /// <param name="Direct">The part of its votes held by the controller itself.</param>
 /// <param name="UpTo">Controls it at every threshold below this part of the votes: that much is cast as the controller wants.</param>
 /// <param name="Through">The controlled bodies by which it does, in the order in which they come under control; empty if directly.</param>
-public sealed record Control(OrganId By, OrganId Body, Fraction Direct, Fraction UpTo, ImmutableArray<OrganId> Through)
+internal sealed record Control(OrganId By, OrganId Body, Fraction Direct, Fraction UpTo, ImmutableArray<OrganId> Through)
 {
     /// <summary>True if more than a part of the votes is cast as the controller wants.</summary>
     public bool At(Fraction threshold) => UpTo > threshold;
@@ -19,7 +19,7 @@ public sealed record Control(OrganId By, OrganId Body, Fraction Direct, Fraction
 /// relation is the least fixed point of that, so bodies that hold one another in a circle control nothing by the circle alone (mutual
 /// control structures: Karos and Peters 2015; pyramids and cross-holdings: Crama and Leruth 2007).
 /// </summary>
-public sealed class ControlRelation
+internal sealed class ControlRelation
 {
     private readonly ConcurrentDictionary<
         Fraction,
@@ -35,11 +35,7 @@ public sealed class ControlRelation
     public ImmutableArray<Control> All { get; }
 
     /// <summary>Finds it at every threshold at once.</summary>
-    public static ControlRelation Of(VoteHoldings holdings)
-    {
-        ArgumentNullException.ThrowIfNull(holdings);
-        return new(holdings, [.. holdings.Organs.SelectMany(o => From(holdings, o))]);
-    }
+    public static ControlRelation Of(VoteHoldings holdings) => new(holdings, [.. holdings.Organs.SelectMany(o => From(holdings, o))]);
 
     /// <summary>What an organ controls at a threshold.</summary>
     public IEnumerable<Control> By(OrganId organ, Fraction threshold) => All.Where(c => c.By == organ && c.At(threshold));

@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>Who holds which part of whose votes.</summary>
-public sealed class VoteHoldings
+internal sealed class VoteHoldings
 {
     private readonly Dictionary<(OrganId Holder, OrganId Body), Fraction> _parts = [];
     private readonly ILookup<OrganId, (OrganId Body, Fraction Part)> _heldBy;
@@ -57,7 +57,6 @@ public sealed class VoteHoldings
     /// <exception cref="ArgumentException">More than all votes of a body are given away.</exception>
     public static VoteHoldings Of(Charter charter)
     {
-        ArgumentNullException.ThrowIfNull(charter);
         var holdings = new VoteHoldings(charter);
         return holdings.Exceeded is { } body
             ? throw new ArgumentException(
@@ -69,7 +68,6 @@ public sealed class VoteHoldings
     /// <summary>The same; null where more than all votes of a body are given away.</summary>
     public static VoteHoldings? OrNull(Charter charter)
     {
-        ArgumentNullException.ThrowIfNull(charter);
         var holdings = new VoteHoldings(charter);
         return holdings.Exceeded is not null ? null : holdings;
     }

@@ -4,7 +4,7 @@ namespace Apparat.Linting;
 /// Organs of which one organ chooses more than half, by itself or through others that it has chosen: its appointees, theirs, and every joint
 /// meeting where they are the majority.
 /// </summary>
-public sealed class AppointedBodies
+internal sealed class AppointedBodies
 {
     private readonly LintContext _charter;
     private readonly Dictionary<OrganId, (ImmutableArray<string> Provisions, ImmutableArray<OrganId> Through)> _reached = [];
@@ -12,7 +12,6 @@ public sealed class AppointedBodies
     /// <summary>Everybody whom an organ chooses directly or indirectly, the nearest first.</summary>
     public AppointedBodies(LintContext charter, OrganId by)
     {
-        ArgumentNullException.ThrowIfNull(charter);
         _charter = charter;
         By = by;
         _reached[by] = ([], []);

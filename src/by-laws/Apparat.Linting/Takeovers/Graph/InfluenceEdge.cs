@@ -11,7 +11,7 @@ namespace Apparat.Linting;
 /// <param name="Clause">The clause that gives it.</param>
 /// <param name="Provision">The name by which the provision that gives it is struck, for example <c>C2/slate</c>.</param>
 /// <param name="Part">Part of the hold that belongs to <paramref name="From"/>, in (0,1]; below 1 only for joint meetings, by seats.</param>
-public sealed record InfluenceEdge(
+internal sealed record InfluenceEdge(
     int From,
     int To,
     OrganId Holder,

@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>The graph of who has which power over whom under a charter. Lint rules read this, not the sentences.</summary>
-public sealed class InfluenceGraph
+internal sealed class InfluenceGraph
 {
     private readonly int[] _nodeOf;
     private readonly CharterTieBreakOrder _order;
@@ -85,11 +85,7 @@ public sealed class InfluenceGraph
     )> Selection => _selection.Value;
 
     /// <summary>Reads the graph of a charter.</summary>
-    public static InfluenceGraph Of(Charter charter)
-    {
-        ArgumentNullException.ThrowIfNull(charter);
-        return new InfluenceGraph(charter);
-    }
+    public static InfluenceGraph Of(Charter charter) => new InfluenceGraph(charter);
 
     /// <summary>The node an organ belongs to.</summary>
     public InfluenceNode this[OrganId organ] => Nodes[_nodeOf[organ.Index]];
@@ -110,7 +106,6 @@ public sealed class InfluenceGraph
     /// </summary>
     public IEnumerable<Influence> HoldsOf(Rule rule)
     {
-        ArgumentNullException.ThrowIfNull(rule);
         foreach (var influence in rule.Influences.Concat(ThroughHeirs(rule)))
         {
             yield return influence;

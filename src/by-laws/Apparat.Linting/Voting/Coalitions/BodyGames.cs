@@ -4,14 +4,14 @@ namespace Apparat.Linting;
 /// <param name="Majority">How many must agree.</param>
 /// <param name="Clauses">The clauses under which it decides so; empty for its ordinary way, if no clause names another.</param>
 /// <param name="Game">The game.</param>
-public sealed record BodyGame(Majority Majority, ImmutableArray<ClauseId> Clauses, VotingGame Game);
+internal sealed record BodyGame(Majority Majority, ImmutableArray<ClauseId> Clauses, VotingGame Game);
 
 /// <summary>
 /// The games that a charter's body plays: one for each different majority by which its clauses let it decide, and for others who must agree. A
 /// casting vote is part of the game wherever a bare majority decides; a quorum says how few can play it. Where its votes are held in parts, the
 /// holders play.
 /// </summary>
-public static class BodyGames
+internal static class BodyGames
 {
     internal const int MostVoters = 10_000;
 
@@ -22,7 +22,6 @@ public static class BodyGames
     /// <exception cref="ArgumentException">Nobody votes in it, more are present than may vote, fewer than the quorum, or fewer than must agree.</exception>
     public static ImmutableArray<BodyGame> Of(Charter charter, OrganId body, int? present = null)
     {
-        ArgumentNullException.ThrowIfNull(charter);
         var holdings = VoteHoldings.Of(charter);
         charter = holdings.Order.Charter;
         if (holdings.Bodies.Contains(body) && present is not null)
@@ -67,15 +66,12 @@ public static class BodyGames
     }
 
     /// <summary>The least number who must be there for the body to act; null if the charter asks for none.</summary>
-    public static int? QuorumOf(Charter charter, OrganId body)
-    {
-        ArgumentNullException.ThrowIfNull(charter);
-        return Norms(charter)
+    public static int? QuorumOf(Charter charter, OrganId body) =>
+        Norms(charter)
             .OfType<QuorumNorm>()
             .Where(q => q.Body == body && !q.Adjourned)
             .Select(q => (int?)q.Least.In(charter[q.Of].Voters))
             .Max();
-    }
 
     private static IEnumerable<Norm> Norms(Charter charter) => charter.Clauses.SelectMany(c => c.Rules).SelectMany(r => r.AllNorms);
 

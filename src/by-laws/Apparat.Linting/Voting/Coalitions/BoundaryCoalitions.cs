@@ -5,7 +5,7 @@ namespace Apparat.Linting;
 /// </summary>
 /// <param name="MinimalWinning">Win, and lose without any one member.</param>
 /// <param name="MaximalLosing">Lose, and win with any one more.</param>
-public sealed record BoundaryCoalitions(
+internal sealed record BoundaryCoalitions(
     ImmutableArray<ImmutableArray<int>> MinimalWinning,
     ImmutableArray<ImmutableArray<int>> MaximalLosing
 )
@@ -19,7 +19,6 @@ public sealed record BoundaryCoalitions(
     /// <summary>Finds both families; null if there are too many vectors or coalitions.</summary>
     public static BoundaryCoalitions? Of(SimpleGame game, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(game);
         if (game.CountVectors > MostVectors)
             return null;
         var winning = ImmutableArray.CreateBuilder<ImmutableArray<int>>();

@@ -8,7 +8,7 @@ namespace Apparat.Linting;
 /// </summary>
 /// <param name="Number">The dimension.</param>
 /// <param name="Rules">Quota rules that do it, a weight for each player.</param>
-public sealed record Dimension(int Number, ImmutableArray<WeightedForm> Rules)
+internal sealed record Dimension(int Number, ImmutableArray<WeightedForm> Rules)
 {
     private const int MostPlayers = 14;
     private const int MostLosing = 24;
@@ -17,7 +17,6 @@ public sealed record Dimension(int Number, ImmutableArray<WeightedForm> Rules)
     /// <summary>The dimension of a small game, or of one that is given as a single quota; null if it was not settled.</summary>
     public static Dimension? Of(VotingGame game, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(game);
         var simple = SimpleGame.Of(game);
         if (BoundaryCoalitions.Of(simple, cancel) is not { } kinds || kinds.MinimalWinning.Length + kinds.MaximalLosing.Length > 400)
             return game.Wins is QuotaRule rule ? new(1, [new(rule.Quota, [.. rule.Weights.Select(w => (BigInteger)w)])]) : null;

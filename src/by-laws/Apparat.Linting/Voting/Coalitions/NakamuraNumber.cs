@@ -4,7 +4,7 @@ namespace Apparat.Linting;
 /// The fewest winning coalitions that have no member in common (Nakamura 1979). With fewer alternatives than that, some alternative is never
 /// beaten, whatever the members prefer; with as many, majorities may run in a circle. Infinite if somebody has a veto.
 /// </summary>
-public static class NakamuraNumber
+internal static class NakamuraNumber
 {
     private const int MostStates = 2_000_000;
     private const int MostSteps = 5_000_000;
@@ -15,7 +15,6 @@ public static class NakamuraNumber
     /// <param name="cancel">To stop.</param>
     public static int? Of(SimpleGame game, ImmutableArray<ImmutableArray<int>> minimalWinning, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(game);
         if (!GameStructure.Of(game, null).Vetoers.IsEmpty)
             return int.MaxValue;
         // Coalitions have nobody in common exactly if those outside them are everybody. Identical players can always be chosen apart, so that

@@ -10,7 +10,7 @@ namespace Apparat.Linting;
 /// <param name="SelfEnforcing">How many coalitions would hold together if they stood alone.</param>
 /// <param name="Smallest">The weakest of those, members by their places.</param>
 /// <param name="IsFragile">Whether a change of one part in a thousand of one member's power changes who rules.</param>
-public sealed record RulingCoalitions(
+internal sealed record RulingCoalitions(
     Supermajority Alpha,
     ImmutableArray<double> Powers,
     ImmutableArray<ImmutableArray<int>> Ultimate,

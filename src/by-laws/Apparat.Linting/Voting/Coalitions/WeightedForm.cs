@@ -5,7 +5,7 @@ namespace Apparat.Linting;
 /// <summary>A game written as one quota rule: <c>[q; w1, ...]</c>, a weight for one member of each class.</summary>
 /// <param name="Quota">The quota.</param>
 /// <param name="Weights">The weights.</param>
-public sealed record WeightedForm(BigInteger Quota, ImmutableArray<BigInteger> Weights)
+internal sealed record WeightedForm(BigInteger Quota, ImmutableArray<BigInteger> Weights)
 {
     /// <summary>
     /// Weights under which given coalitions win and others lose; null if there are none. A game has a weighted form exactly if that holds for its

@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>Power as decisiveness: how often one's own vote decides.</summary>
-public sealed record BanzhafAbsolute()
+internal sealed record BanzhafAbsolute()
     : SwingIndex(
         "banzhaf_absolute",
         "Banzhaf, absolute",
@@ -10,6 +10,5 @@ public sealed record BanzhafAbsolute()
         "Penrose 1946; Banzhaf 1965"
     )
 {
-    /// <inheritdoc/>
     public override ImmutableArray<T> Of<T>(Swings<T> swings, ImmutableArray<int> counts) => swings.Decisive;
 }

@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>Absolute Banzhaf power as a share of everyone's.</summary>
-public sealed record BanzhafNormalised()
+internal sealed record BanzhafNormalised()
     : SwingIndex(
         "banzhaf_normalised",
         "Banzhaf, normalised",
@@ -10,7 +10,6 @@ public sealed record BanzhafNormalised()
         "Banzhaf 1965"
     )
 {
-    /// <inheritdoc/>
     public override ImmutableArray<T> Of<T>(Swings<T> swings, ImmutableArray<int> counts) =>
         [.. swings.Decisive.Select(d => d / swings.Decisive.Zip(counts, (e, c) => e * T.Of(c)).Aggregate((a, b) => a + b))];
 }

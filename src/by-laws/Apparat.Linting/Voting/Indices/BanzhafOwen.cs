@@ -3,7 +3,7 @@ using System.Numerics;
 namespace Apparat.Linting;
 
 /// <summary>Banzhaf power when factions keep together.</summary>
-public sealed record BanzhafOwen()
+internal sealed record BanzhafOwen()
     : UnionIndex(
         "banzhaf_owen",
         "Banzhaf-Owen",
@@ -12,6 +12,5 @@ public sealed record BanzhafOwen()
         "Owen 1981"
     )
 {
-    /// <inheritdoc/>
     public override Fraction Weight(int unions, int others, int members, int own) => new(1, BigInteger.One << (unions + members - 2));
 }

@@ -3,7 +3,7 @@ using System.Numerics;
 namespace Apparat.Linting;
 
 /// <summary>The number of coalitions in which one is critical.</summary>
-public sealed record BanzhafRaw()
+internal sealed record BanzhafRaw()
     : SwingIndex(
         "banzhaf_raw_swings",
         "Banzhaf, raw",
@@ -12,7 +12,6 @@ public sealed record BanzhafRaw()
         "Banzhaf 1965"
     )
 {
-    /// <inheritdoc/>
     public override ImmutableArray<T> Of<T>(Swings<T> swings, ImmutableArray<int> counts) =>
         [.. swings.Decisive.Select(d => d * T.Of(BigInteger.One << (swings.Players - 1)))];
 }

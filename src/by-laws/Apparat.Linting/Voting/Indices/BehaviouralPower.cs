@@ -6,14 +6,13 @@ namespace Apparat.Linting;
 /// </summary>
 /// <param name="Passes">P(the proposal passes).</param>
 /// <param name="Decides">P(this voter's vote decides), for one player of each entry of the game.</param>
-public sealed record BehaviouralPower(double Passes, ImmutableArray<double> Decides)
+internal sealed record BehaviouralPower(double Passes, ImmutableArray<double> Decides)
 {
     /// <summary>Behavioural power at given probabilities of a yes, one for each entry of the game's players.</summary>
     /// <exception cref="ArgumentException">There is not one probability in [0,1] for each entry.</exception>
     /// <exception cref="InvalidOperationException">The game has too many states.</exception>
     public static BehaviouralPower Of(VotingGame game, IReadOnlyList<double> yes, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(game);
         if (yes.Count != game.Players.Length || yes.Any(p => !(p is >= 0 and <= 1)))
             throw new ArgumentException("One probability from 0 to 1 is needed for each player.", nameof(yes));
         // Players who say yes with different probabilities are not alike.

@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>Power to bring about: how often one's yes carries what would fail.</summary>
-public sealed record ColemanInitiate()
+internal sealed record ColemanInitiate()
     : SwingIndex(
         "coleman_initiate",
         "Coleman, to initiate",
@@ -10,7 +10,6 @@ public sealed record ColemanInitiate()
         "Coleman 1971"
     )
 {
-    /// <inheritdoc/>
     public override ImmutableArray<T> Of<T>(Swings<T> swings, ImmutableArray<int> counts) =>
         [.. swings.Decisive.Select(d => d / ((T.Of(1) - swings.Passage) * T.Of(2)))];
 }

@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>Power to block: how often one's no stops what would pass.</summary>
-public sealed record ColemanPrevent()
+internal sealed record ColemanPrevent()
     : SwingIndex(
         "coleman_prevent",
         "Coleman, to prevent",
@@ -10,7 +10,6 @@ public sealed record ColemanPrevent()
         "Coleman 1971"
     )
 {
-    /// <inheritdoc/>
     public override ImmutableArray<T> Of<T>(Swings<T> swings, ImmutableArray<int> counts) =>
         [.. swings.Decisive.Select(d => d / (swings.Passage * T.Of(2)))];
 }

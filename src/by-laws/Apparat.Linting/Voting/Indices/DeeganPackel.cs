@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>Power as an equal part of minimal winning coalitions.</summary>
-public sealed record DeeganPackel()
+internal sealed record DeeganPackel()
     : CensusIndex(
         "deegan_packel",
         "Deegan-Packel",
@@ -10,7 +10,6 @@ public sealed record DeeganPackel()
         "Deegan and Packel 1978"
     )
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Fraction> Of(CoalitionCensus census, ImmutableArray<int> counts)
     {
         var all = SwingCounts.Sum(census.Minimal);

@@ -4,7 +4,7 @@ namespace Apparat.Linting;
 /// Power of members whose factions act as one. For each union the game is played between the others, each as one voter, and its own members
 /// one by one; coalitions are counted by how many unions and how many own members they hold, in one number: h (p+1) + t.
 /// </summary>
-public static class FactionPower
+internal static class FactionPower
 {
     /// <summary>The values of one member of each entry of the game's players, exactly, one list for each index.</summary>
     /// <exception cref="InvalidOperationException">The game between unions is too large to be counted.</exception>
@@ -14,7 +14,6 @@ public static class FactionPower
         CancellationToken cancel = default
     )
     {
-        ArgumentNullException.ThrowIfNull(game);
         var unions = PlayerUnion.Of(game);
         var m = unions.Sum(u => u.Copies);
         var values = indices.Select(_ => new Fraction[game.Players.Length]).ToArray();

@@ -6,7 +6,7 @@ namespace Apparat.Linting;
 /// <param name="Vetoers">Classes whose members are in every winning coalition.</param>
 /// <param name="Dictator">The class of the one who decides alone; null if there is none.</param>
 /// <param name="Dummies">Classes whose members never matter; null if that was not settled.</param>
-public sealed record GameStructure(ImmutableArray<int> Vetoers, int? Dictator, ImmutableArray<int>? Dummies)
+internal sealed record GameStructure(ImmutableArray<int> Vetoers, int? Dictator, ImmutableArray<int>? Dummies)
 {
     private const long MostSums = 1L << 34;
 
@@ -15,7 +15,6 @@ public sealed record GameStructure(ImmutableArray<int> Vetoers, int? Dictator, I
     /// <param name="counts">Exact counts, if there are any.</param>
     public static GameStructure Of(SimpleGame game, SwingCounts? counts)
     {
-        ArgumentNullException.ThrowIfNull(game);
         ImmutableArray<int> all = [.. Enumerable.Range(0, game.Classes.Length)];
         ImmutableArray<int> vetoers = [.. all.Where(c => !game.Wins([.. game.Classes.Select((x, i) => i == c ? x.Count - 1 : x.Count)]))];
         var dictator = vetoers.Cast<int?>().FirstOrDefault(c => game.Wins([.. all.Select(i => i == c ? 1 : 0)]));

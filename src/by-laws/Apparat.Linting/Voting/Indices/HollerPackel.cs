@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>Power as membership in minimal winning coalitions, whose prize is a public good.</summary>
-public sealed record HollerPackel()
+internal sealed record HollerPackel()
     : CensusIndex(
         "holler_packel_pgi",
         "Holler-Packel (public good)",
@@ -10,7 +10,6 @@ public sealed record HollerPackel()
         "Holler and Packel 1983"
     )
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Fraction> Of(CoalitionCensus census, ImmutableArray<int> counts) =>
         Share([.. census.MinimalWith.Select(with => Fraction.Of(SwingCounts.Sum(with)))], counts);
 }

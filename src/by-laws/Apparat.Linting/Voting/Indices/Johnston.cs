@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>Power as credit shared among all who could each have stopped a coalition.</summary>
-public sealed record Johnston()
+internal sealed record Johnston()
     : CensusIndex(
         "johnston",
         "Johnston",
@@ -10,7 +10,6 @@ public sealed record Johnston()
         "Johnston 1978"
     )
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Fraction> Of(CoalitionCensus census, ImmutableArray<int> counts) =>
         Share(
             [

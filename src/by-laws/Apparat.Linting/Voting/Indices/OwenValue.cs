@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>Shapley-Shubik power when factions keep together.</summary>
-public sealed record OwenValue()
+internal sealed record OwenValue()
     : UnionIndex(
         "owen",
         "Owen",
@@ -10,7 +10,6 @@ public sealed record OwenValue()
         "Owen 1977"
     )
 {
-    /// <inheritdoc/>
     public override Fraction Weight(int unions, int others, int members, int own) =>
         new Fraction(1, unions * Binomials.Row(unions - 1)[others]) * new Fraction(1, members * Binomials.Row(members - 1)[own]);
 }

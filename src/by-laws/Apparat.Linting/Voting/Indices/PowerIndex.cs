@@ -6,7 +6,7 @@ namespace Apparat.Linting;
 /// <param name="Short">A heading of a few letters.</param>
 /// <param name="Reads">What a value says, in a sentence.</param>
 /// <param name="Source">The paper it comes from.</param>
-public abstract record PowerIndex(string Id, string Name, string Short, string Reads, string Source)
+internal abstract record PowerIndex(string Id, string Name, string Short, string Reads, string Source)
 {
     /// <summary>Indices made of swings.</summary>
     public static ImmutableArray<SwingIndex> OfSwings { get; } =
@@ -20,7 +20,7 @@ public abstract record PowerIndex(string Id, string Name, string Short, string R
 }
 
 /// <summary>An index made of the three numbers of <see cref="Swings{T}"/>.</summary>
-public abstract record SwingIndex(string Id, string Name, string Short, string Reads, string Source)
+internal abstract record SwingIndex(string Id, string Name, string Short, string Reads, string Source)
     : PowerIndex(Id, Name, Short, Reads, Source)
 {
     /// <summary>The value of one given member of each class.</summary>
@@ -31,7 +31,7 @@ public abstract record SwingIndex(string Id, string Name, string Short, string R
 }
 
 /// <summary>An index made of a census of all coalitions.</summary>
-public abstract record CensusIndex(string Id, string Name, string Short, string Reads, string Source)
+internal abstract record CensusIndex(string Id, string Name, string Short, string Reads, string Source)
     : PowerIndex(Id, Name, Short, Reads, Source)
 {
     /// <summary>The value of one given member of each class.</summary>
@@ -49,7 +49,7 @@ public abstract record CensusIndex(string Id, string Name, string Short, string 
 /// An index of players in unions: orders or coalitions in which unions keep together, except for the member looked at and that member's
 /// union.
 /// </summary>
-public abstract record UnionIndex(string Id, string Name, string Short, string Reads, string Source)
+internal abstract record UnionIndex(string Id, string Name, string Short, string Reads, string Source)
     : PowerIndex(Id, Name, Short, Reads, Source)
 {
     /// <summary>The weight of a coalition in which a member is critical.</summary>

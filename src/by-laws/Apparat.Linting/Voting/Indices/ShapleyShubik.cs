@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>Power as an expected share of a prize: how often one is pivotal.</summary>
-public sealed record ShapleyShubik()
+internal sealed record ShapleyShubik()
     : SwingIndex(
         "shapley_shubik",
         "Shapley-Shubik",
@@ -10,6 +10,5 @@ public sealed record ShapleyShubik()
         "Shapley and Shubik 1954"
     )
 {
-    /// <inheritdoc/>
     public override ImmutableArray<T> Of<T>(Swings<T> swings, ImmutableArray<int> counts) => swings.Pivotal;
 }

@@ -6,13 +6,13 @@ namespace Apparat.Linting;
 /// <param name="Members">Places of its members among the players of the game.</param>
 /// <param name="Count">How many players that are.</param>
 /// <param name="Colour">Kept apart from others for this reason: faction, probability of a yes; 0 if for none.</param>
-public sealed record PlayerClass(ImmutableArray<int> Members, int Count, int Colour);
+internal sealed record PlayerClass(ImmutableArray<int> Members, int Count, int Colour);
 
 /// <summary>
 /// A simple game in the form in which it is worked on: classes of identical players, distinct quota rules with weights in lowest terms,
 /// and how many of which rules must hold.
 /// </summary>
-public sealed class SimpleGame
+internal sealed class SimpleGame
 {
     /// <summary>The most distinct quota rules a game may have.</summary>
     public const int MostRules = 32;
@@ -59,11 +59,8 @@ public sealed class SimpleGame
     /// <param name="game">The game.</param>
     /// <param name="colours">A colour for each entry of its players; null if all are of one.</param>
     /// <exception cref="ArgumentException">Nobody can win, everybody wins, or there are more rules than <see cref="MostRules"/>.</exception>
-    public static SimpleGame Of(VotingGame game, IReadOnlyList<int>? colours = null)
-    {
-        ArgumentNullException.ThrowIfNull(game);
-        return Of([.. game.Players.Select((p, i) => new PlayerGroup([i], p.Count, colours?[i] ?? 0, [(i, 1)]))], game.Wins);
-    }
+    public static SimpleGame Of(VotingGame game, IReadOnlyList<int>? colours = null) =>
+        Of([.. game.Players.Select((p, i) => new PlayerGroup([i], p.Count, colours?[i] ?? 0, [(i, 1)]))], game.Wins);
 
     /// <summary>The game in which every union but one is a single player of colour 0; members of that one are players of colour 1.</summary>
     internal static SimpleGame Between(VotingGame game, ImmutableArray<PlayerUnion> unions, PlayerUnion split)

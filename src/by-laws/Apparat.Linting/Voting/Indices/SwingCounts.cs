@@ -7,7 +7,7 @@ namespace Apparat.Linting;
 /// <param name="Critical">
 /// For each class, coalitions by size in which one given member of it is critical: they win with that member and lose without.
 /// </param>
-public sealed record SwingCounts(ImmutableArray<BigInteger> Winning, ImmutableArray<ImmutableArray<BigInteger>> Critical)
+internal sealed record SwingCounts(ImmutableArray<BigInteger> Winning, ImmutableArray<ImmutableArray<BigInteger>> Critical)
 {
     /// <summary>How many players there are.</summary>
     public int Players => Winning.Length - 1;
@@ -64,5 +64,5 @@ public sealed record SwingCounts(ImmutableArray<BigInteger> Winning, ImmutableAr
 /// <param name="Passage">P(a proposal passes) if everyone tosses a fair coin.</param>
 /// <param name="Decisive">For each class, P(one given member of it decides) if all others toss fair coins: absolute Banzhaf power.</param>
 /// <param name="Pivotal">For each class, P(one given member of it turns losing into winning) in a random order: Shapley-Shubik power.</param>
-public sealed record Swings<T>(int Players, T Passage, ImmutableArray<T> Decisive, ImmutableArray<T> Pivotal)
+internal sealed record Swings<T>(int Players, T Passage, ImmutableArray<T> Decisive, ImmutableArray<T> Pivotal)
     where T : IArithmetic<T>;

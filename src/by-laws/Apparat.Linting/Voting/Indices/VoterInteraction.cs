@@ -8,7 +8,7 @@ namespace Apparat.Linting;
 /// </summary>
 /// <param name="Shapley">Shapley interaction index.</param>
 /// <param name="Banzhaf">Banzhaf interaction index.</param>
-public sealed record VoterInteraction(Fraction Shapley, Fraction Banzhaf)
+internal sealed record VoterInteraction(Fraction Shapley, Fraction Banzhaf)
 {
     /// <summary>The most voters whose interaction is looked at.</summary>
     public const int MostTogether = 10;
@@ -18,7 +18,6 @@ public sealed record VoterInteraction(Fraction Shapley, Fraction Banzhaf)
     /// <exception cref="InvalidOperationException">The game has too many states.</exception>
     public static VoterInteraction Of(VotingGame game, IReadOnlyList<int> together, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(game);
         var t = together.Count;
         if (t is 0 or > MostTogether || together.GroupBy(i => i).Any(g => g.Count() > game.Players[g.Key].Count))
             throw new ArgumentException($"From 1 to {MostTogether} players of the game are looked at together.", nameof(together));

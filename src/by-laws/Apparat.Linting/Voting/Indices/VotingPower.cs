@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>What is wanted of an answer.</summary>
-public sealed record PowerRequest
+internal sealed record PowerRequest
 {
     /// <summary>Whether every value is wanted as a fraction without error.</summary>
     public bool Exact { get; init; }
@@ -30,7 +30,7 @@ public sealed record PowerRequest
 /// <param name="Seed">The seed, if it was sampled.</param>
 /// <param name="Samples">Pairs of orders, if it was sampled.</param>
 /// <param name="MissedBy">By how much the widest interval is wider than asked for; 0 if it is not.</param>
-public sealed record PowerMethod(
+internal sealed record PowerMethod(
     string Name,
     string Why,
     string Cost,
@@ -44,7 +44,7 @@ public sealed record PowerMethod(
 /// <param name="Index">Which.</param>
 /// <param name="Values">The value of one player of each entry of the game, with its bounds.</param>
 /// <param name="Fractions">The same as fractions; null if the method gives none.</param>
-public sealed record IndexValues(PowerIndex Index, ImmutableArray<Interval> Values, ImmutableArray<Fraction>? Fractions);
+internal sealed record IndexValues(PowerIndex Index, ImmutableArray<Interval> Values, ImmutableArray<Fraction>? Fractions);
 
 /// <summary>Voting power in a game.</summary>
 /// <param name="Game">The game.</param>
@@ -55,7 +55,7 @@ public sealed record IndexValues(PowerIndex Index, ImmutableArray<Interval> Valu
 /// <param name="Indices">Every index found.</param>
 /// <param name="Structure">Vetoers, dictator, dummies.</param>
 /// <param name="Census">Minimal winning coalitions, if each coalition was looked at.</param>
-public sealed record PowerAnswer(
+internal sealed record PowerAnswer(
     VotingGame Game,
     SimpleGame Simple,
     PowerMethod Method,
@@ -76,7 +76,7 @@ public sealed record PowerAnswer(
 /// in whole numbers if fractions are asked for, else by quadrature. Otherwise states layer by layer, counted exactly while that is cheap, else
 /// by quadrature. If there are too many states: random orders with intervals.
 /// </remarks>
-public static class VotingPower
+internal static class VotingPower
 {
     /// <summary>The most steps between states that are followed.</summary>
     internal const long MostSteps = 30_000_000;

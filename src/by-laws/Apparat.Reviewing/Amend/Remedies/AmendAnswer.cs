@@ -3,12 +3,11 @@ namespace Apparat.Reviewing;
 /// <summary>What an amendment has to bring about.</summary>
 /// <param name="Below">A loop gain that findings of the rule must stay below; null if that does not count.</param>
 /// <param name="Cost">A capture cost that they must reach; null if that does not count. With neither, the finding must be gone.</param>
-public sealed record AmendGoal(double? Below = null, int? Cost = null)
+internal sealed record AmendGoal(double? Below = null, int? Cost = null)
 {
     /// <summary>In words: "CAP002 is fixed", "loop strength is below 0.5".</summary>
     public string Text(Finding finding)
     {
-        ArgumentNullException.ThrowIfNull(finding);
         var parts = new List<string>();
         if (Below is { } below)
             parts.Add(FormattableString.Invariant($"loop strength is below {below}"));
@@ -38,7 +37,7 @@ public sealed record AmendGoal(double? Below = null, int? Cost = null)
 /// <param name="Before">Measures of the charter as it stands.</param>
 /// <param name="After">Its measures with the amendment.</param>
 /// <param name="Passage">Whether the charter lets it pass, and who can block it.</param>
-public sealed record Remedy(
+internal sealed record Remedy(
     ImmutableArray<string> Changes,
     Scenario Amended,
     PowerDifference Price,
@@ -57,7 +56,7 @@ public sealed record Remedy(
 /// <param name="Remedies">The amendments of the fewest changes that are enough, the cheapest first; empty if none was found.</param>
 /// <param name="Candidates">All single changes that were tried, alone and together.</param>
 /// <param name="Tried">Up to how many changes at once every combination was tried.</param>
-public sealed record AmendAnswer(
+internal sealed record AmendAnswer(
     Finding Finding,
     AmendGoal Goal,
     ImmutableArray<Remedy> Remedies,
@@ -68,4 +67,4 @@ public sealed record AmendAnswer(
 /// <summary>The smallest amendments against the findings of a charter.</summary>
 /// <param name="Answers">An answer for each finding that was looked into, in the order of the findings.</param>
 /// <param name="Rest">The findings that were not, because there are too many or somebody stopped it.</param>
-public sealed record AmendReport(ImmutableArray<AmendAnswer> Answers, ImmutableArray<Finding> Rest);
+internal sealed record AmendReport(ImmutableArray<AmendAnswer> Answers, ImmutableArray<Finding> Rest);

@@ -70,12 +70,6 @@ internal sealed class DocumentRegister
 
     public FurtherBody? this[NamedBody body] => _further.GetValueOrDefault(body);
 
-    /// <summary>Its role, or its own id; null for the members, and for somebody without rules of their own.</summary>
-    public string? IdOf(NamedBody body) =>
-        body == Text.Board ? BodyIds.Board
-        : body == Chair ? BodyIds.Chair
-        : this[body]?.Id;
-
     /// <summary>The further bodies that some words name, in their order.</summary>
     /// <param name="tokens">The words.</param>
     /// <param name="implied">The body that the text is about at this place, and that "the committee" may therefore mean.</param>

@@ -71,9 +71,6 @@ internal sealed class NamedBody(BodyName name, int sentence)
     /// <summary>Whether it is a house of a parliament, and not a building or a branch.</summary>
     public bool IsChamber => Head == "house" && (IsChosen || name.Modifiers.Any(word => word.Is(WordClass.Delegate)));
 
-    /// <summary>Whether the text also calls it by a role, such as "the sole member".</summary>
-    public bool HasSecondName => _heads.Count > 1;
-
     public bool IsCalledHeOrShe { get; set; }
 
     /// <summary>Whether they are ordinary members or voters.</summary>

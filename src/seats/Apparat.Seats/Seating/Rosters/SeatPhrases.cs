@@ -15,8 +15,6 @@ internal sealed partial record SeatPhrases
     private const string Count = "(one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|[0-9]+)";
     private const string Gap = " | ";
 
-    public static SeatPhrases None { get; } = new();
-
     /// <summary>The appointer, or else a way in such as "Ex officio". Null if the words give neither.</summary>
     public string? By { get; init; }
 

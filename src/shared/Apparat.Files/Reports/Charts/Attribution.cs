@@ -1,7 +1,7 @@
 namespace Apparat.Files;
 
 /// <summary>To which family a part belongs.</summary>
-public enum PartKind
+internal enum PartKind
 {
     /// <summary>What happens with every factor away.</summary>
     Baseline,
@@ -23,14 +23,13 @@ public enum PartKind
 /// <param name="Name">As printed.</param>
 /// <param name="Kind">Its family.</param>
 /// <param name="Value">Its size with interval; below 0 if it worked against the outcome.</param>
-public sealed record Part(string Name, PartKind Kind, Estimate Value);
+internal sealed record Part(string Name, PartKind Kind, Estimate Value);
 
 /// <summary>The chart of contributions: one bar, and a row with its interval for every part.</summary>
 /// <param name="Families">The families, whose values sum to 1, in the order of the bar.</param>
 /// <param name="Parts">The parts they are made of.</param>
-public sealed record Attribution(ImmutableArray<Part> Families, ImmutableArray<Part> Parts) : Chart
+internal sealed record Attribution(ImmutableArray<Part> Families, ImmutableArray<Part> Parts) : Chart
 {
-    /// <inheritdoc/>
     public override Table Data =>
         new(
             Title,

@@ -5,7 +5,7 @@ namespace Apparat.Files;
 /// <param name="Note">A second, smaller line; empty for none.</param>
 /// <param name="IsOffice">Whether it is the office asked about, or the body it heads.</param>
 /// <param name="InCircle">Whether a closed circle through the office passes through it.</param>
-public sealed record MapOrgan(string Name, string Note = "", bool IsOffice = false, bool InCircle = false);
+internal sealed record MapOrgan(string Name, string Note = "", bool IsOffice = false, bool InCircle = false);
 
 /// <summary>A power of one body over another, on the map.</summary>
 /// <param name="From">Who has it.</param>
@@ -14,14 +14,13 @@ public sealed record MapOrgan(string Name, string Note = "", bool IsOffice = fal
 /// <param name="By">By which clauses.</param>
 /// <param name="OfOffice">Whether it is a power of the office asked about.</param>
 /// <param name="InCircle">Whether it is part of a closed circle through the office.</param>
-public sealed record Arrow(string From, string To, string Does, string By, bool OfOffice, bool InCircle);
+internal sealed record Arrow(string From, string To, string Does, string By, bool OfOffice, bool InCircle);
 
 /// <summary>Who fills whose seats, tier by tier: what the statute builds goes up, what the office does bends back down.</summary>
 /// <param name="Organs">The organs.</param>
 /// <param name="Arrows">The holds.</param>
-public sealed record CharterMap(ImmutableArray<MapOrgan> Organs, ImmutableArray<Arrow> Arrows) : Chart
+internal sealed record CharterMap(ImmutableArray<MapOrgan> Organs, ImmutableArray<Arrow> Arrows) : Chart
 {
-    /// <inheritdoc/>
     public override Table Data =>
         new(
             Title,

@@ -4,17 +4,17 @@ namespace Apparat.Files;
 /// <param name="Name">As printed beside it.</param>
 /// <param name="Points">Day and value with its interval.</param>
 /// <param name="Dashed">True for a version that is compared with.</param>
-public sealed record Line(string Name, ImmutableArray<(DateOnly Day, Estimate Value)> Points, bool Dashed = false);
+internal sealed record Line(string Name, ImmutableArray<(DateOnly Day, Estimate Value)> Points, bool Dashed = false);
 
 /// <summary>A dated event across a chart.</summary>
 /// <param name="Day">The day.</param>
 /// <param name="Text">What happened, in a few words.</param>
-public sealed record Mark(DateOnly Day, string Text);
+internal sealed record Mark(DateOnly Day, string Text);
 
 /// <summary>Values through time with bands.</summary>
 /// <param name="Lines">The lines, on the same days.</param>
 /// <param name="Marks">Dated events, in order.</param>
-public sealed record LinesOverTime(ImmutableArray<Line> Lines, ImmutableArray<Mark> Marks) : Chart
+internal sealed record LinesOverTime(ImmutableArray<Line> Lines, ImmutableArray<Mark> Marks) : Chart
 {
     private const int MonthsApart = 6;
 
@@ -24,7 +24,6 @@ public sealed record LinesOverTime(ImmutableArray<Line> Lines, ImmutableArray<Ma
     /// <summary>Which points the table behind the chart gives: every so-manieth and the last.</summary>
     public int TableEvery { get; init; } = MonthsApart;
 
-    /// <inheritdoc/>
     public override Table Data =>
         new(
             Title,

@@ -3,12 +3,11 @@ namespace Apparat.Files;
 /// <summary>Probabilities by row and column, shaded by size.</summary>
 /// <param name="Columns">Column labels.</param>
 /// <param name="Rows">Row labels with a value a column; strong for the row that is asked about.</param>
-public sealed record Matrix(
+internal sealed record Matrix(
     ImmutableArray<string> Columns,
     ImmutableArray<(string Label, ImmutableArray<Estimate> Values, bool Strong)> Rows
 ) : Chart
 {
-    /// <inheritdoc/>
     public override Table Data =>
         new(
             Title,

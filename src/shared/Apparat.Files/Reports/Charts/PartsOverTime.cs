@@ -3,13 +3,13 @@ namespace Apparat.Files;
 /// <summary>One panel of a <see cref="PartsOverTime"/> chart.</summary>
 /// <param name="Title">As printed above its panel.</param>
 /// <param name="Series">One series of parts a name, in the chart's order and on the same days.</param>
-public sealed record PartsPanel(string Title, ImmutableArray<ImmutableArray<(DateOnly Day, Estimate Value)>> Series);
+internal sealed record PartsPanel(string Title, ImmutableArray<ImmutableArray<(DateOnly Day, Estimate Value)>> Series);
 
 /// <summary>A stacked area chart, with one panel per version or body.</summary>
 /// <param name="Names">To whom the parts belong.</param>
 /// <param name="Panels">The versions.</param>
 /// <param name="Rest">The name of what is left of the whole.</param>
-public sealed record PartsOverTime(ImmutableArray<string> Names, ImmutableArray<PartsPanel> Panels, string Rest) : Chart
+internal sealed record PartsOverTime(ImmutableArray<string> Names, ImmutableArray<PartsPanel> Panels, string Rest) : Chart
 {
     private const int MonthsApart = 12;
 
@@ -19,7 +19,6 @@ public sealed record PartsOverTime(ImmutableArray<string> Names, ImmutableArray<
     /// <summary>What each panel is, as the table behind the chart heads it.</summary>
     public string PanelsAre { get; init; } = "version";
 
-    /// <inheritdoc/>
     public override Table Data =>
         new(
             Title,

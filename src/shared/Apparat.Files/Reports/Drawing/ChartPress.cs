@@ -1,13 +1,10 @@
-using System.ComponentModel;
-
 namespace Apparat.Files;
 
 /// <summary>
 /// Draws charts as SVG: no browser, no clock, no network, and the same chart gives the same bytes.
 /// Colours are the page's ink (<c>currentColor</c>) and paper (<c>--paper</c>), so that a picture also stands alone in a file.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ChartPress : IDisposable
+internal static class ChartPress
 {
     /// <summary>Width of a chart on a page or in print, in pixels.</summary>
     public const int Wide = 720;
@@ -20,18 +17,14 @@ public sealed class ChartPress : IDisposable
     /// <param name="width">Its width in pixels; the height follows from what it holds.</param>
     /// <param name="id">A short name, unique on the page.</param>
     /// <returns>An SVG element with its title and its description for those who cannot see it.</returns>
-    public string Draw(Chart chart, int width, string id) => Svg(chart, width, id, standsAlone: false);
+    public static string Draw(Chart chart, int width, string id) => Svg(chart, width, id, standsAlone: false);
 
     /// <summary>Draws a chart for a file of its own, legible on white paper.</summary>
-    public string Figure(Chart chart, string id) =>
+    public static string Figure(Chart chart, string id) =>
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + Svg(chart, Wide, id, standsAlone: true);
-
-    /// <summary>Does nothing: a press holds no resources. Programs written for version 0.1.0 call it.</summary>
-    public void Dispose() { }
 
     private static string Svg(Chart chart, int width, string id, bool standsAlone)
     {
-        ArgumentNullException.ThrowIfNull(chart);
         ArgumentException.ThrowIfNullOrEmpty(id);
         var picture = new SvgCanvas(width);
         chart.Draw(picture);

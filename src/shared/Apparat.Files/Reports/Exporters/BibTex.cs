@@ -4,12 +4,11 @@ using System.Text;
 namespace Apparat.Files;
 
 /// <summary>Sources as BibTeX.</summary>
-public static class BibTex
+internal static class BibTex
 {
     /// <summary>The sources a scenario really cites, in order of their keys.</summary>
     public static string Of(Scenario scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         var cited = Cited(scenario).ToHashSet();
         return Write(scenario.Sources.Where(s => cited.Contains(s.Key)));
     }
@@ -17,7 +16,6 @@ public static class BibTex
     /// <summary>Entries, fields in order of name.</summary>
     public static string Write(IEnumerable<Source> sources)
     {
-        ArgumentNullException.ThrowIfNull(sources);
         var text = new StringBuilder();
         foreach (var source in sources.OrderBy(s => s.Key, StringComparer.Ordinal))
         {

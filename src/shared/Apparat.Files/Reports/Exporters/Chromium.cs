@@ -4,8 +4,7 @@ using System.Diagnostics;
 namespace Apparat.Files;
 
 /// <summary>Prints pages to PDF with the Chromium of the machine, where there is one.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Chromium
+internal static class Chromium
 {
     private static readonly string[] Names =
     [

@@ -1,27 +1,17 @@
-using System.ComponentModel;
 using System.Globalization;
 
 namespace Apparat.Files;
 
 /// <summary>Text as a cell of a CSV file.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CsvText
+internal static class CsvText
 {
     /// <summary>
     /// A cell, quoted where it must be. Text that a spreadsheet would run as a formula gets an apostrophe in front, by which it stays text.
     /// </summary>
-    public static string Cell(string text)
-    {
-        ArgumentNullException.ThrowIfNull(text);
-        return Quoted(IsFormula(text) ? $"'{text}" : text);
-    }
+    public static string Cell(string text) => Quoted(IsFormula(text) ? $"'{text}" : text);
 
-    /// <summary>The same without the apostrophe, as version 0.1.0 wrote it.</summary>
-    public static string Quoted(string text)
-    {
-        ArgumentNullException.ThrowIfNull(text);
-        return text.AsSpan().IndexOfAny(",\"\r\n") < 0 ? text : $"\"{text.Replace("\"", "\"\"")}\"";
-    }
+    /// <summary>The same without the apostrophe.</summary>
+    public static string Quoted(string text) => text.AsSpan().IndexOfAny(",\"\r\n") < 0 ? text : $"\"{text.Replace("\"", "\"\"")}\"";
 
     private static bool IsFormula(string text) =>
         text is ['=' or '+' or '-' or '@' or '\t' or '\r', ..]

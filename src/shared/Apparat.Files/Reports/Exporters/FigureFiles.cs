@@ -4,19 +4,17 @@ using System.Text;
 namespace Apparat.Files;
 
 /// <summary>The charts of a report as SVG files, one each, numbered in reading order.</summary>
-public static class FigureFiles
+internal static class FigureFiles
 {
     /// <summary>Name and text of each file.</summary>
     public static IEnumerable<(string Name, string Svg)> Of(Report report)
     {
-        ArgumentNullException.ThrowIfNull(report);
-        using var press = new ChartPress();
         var number = 0;
         foreach (var (section, chart) in report.Sections.SelectMany(s => s.Blocks.SelectMany(Charts).Select(c => (s, c))))
         {
             number++;
             var name = Invariant($"{number:00}-{section.Id}");
-            yield return ($"{name}.svg", press.Figure(chart, $"f{number.ToString(CultureInfo.InvariantCulture)}"));
+            yield return ($"{name}.svg", ChartPress.Figure(chart, $"f{number.ToString(CultureInfo.InvariantCulture)}"));
         }
     }
 
@@ -24,7 +22,6 @@ public static class FigureFiles
     /// <param name="figures">The figures, from <see cref="Of"/>.</param>
     public static string Sheet(IReadOnlyList<(string Name, string Svg)> figures)
     {
-        ArgumentNullException.ThrowIfNull(figures);
         var (styles, bodies) = (new StringBuilder(), new StringBuilder());
         foreach (var (i, (_, svg)) in figures.Index())
         {

@@ -3,7 +3,7 @@ using System.Text;
 namespace Apparat.Files;
 
 /// <summary>The tables of a report, those behind charts among them, for LaTeX with the packages array, booktabs and longtable.</summary>
-public static class LatexTables
+internal static class LatexTables
 {
     private const int LongRows = 36;
     private const int ShortText = 16;
@@ -12,7 +12,6 @@ public static class LatexTables
     /// <summary>All tables, each a float with its caption; the colophon as a comment, so that a table can be traced to its command.</summary>
     public static string Of(Report report)
     {
-        ArgumentNullException.ThrowIfNull(report);
         var text = new StringBuilder();
         text.Append("% ").Append(Line(report.Title)).Append('\n');
         foreach (var line in report.Colophon)

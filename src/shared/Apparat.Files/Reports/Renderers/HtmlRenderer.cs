@@ -13,15 +13,13 @@ public static partial class HtmlRenderer
     public static string Render(Report report)
     {
         ArgumentNullException.ThrowIfNull(report);
-        using var press = new ChartPress();
-        return new Writer(press).Page(report);
+        return new Writer(drawsCharts: true).Page(report);
     }
 
     /// <summary>Sections that open one by one.</summary>
     internal static string Folded(IEnumerable<Section> sections, bool isInFull)
     {
-        using var press = isInFull ? new ChartPress() : null;
-        var writer = new Writer(press);
+        var writer = new Writer(drawsCharts: isInFull);
         return string.Concat(
             sections.Select(s =>
                 $"<details id=\"{E(s.Id)}\"{(isInFull ? " open" : "")}><summary>{E(s.Heading)}</summary>\n{string.Concat(s.Blocks.Select(writer.Render))}</details>\n"
@@ -29,8 +27,8 @@ public static partial class HtmlRenderer
         );
     }
 
-    /// <param name="press">Null to show charts as their tables.</param>
-    private sealed partial class Writer(ChartPress? press)
+    /// <param name="drawsCharts">False to show charts as their tables.</param>
+    private sealed partial class Writer(bool drawsCharts)
     {
         private int _charts;
         private int _tables;
@@ -67,12 +65,12 @@ public static partial class HtmlRenderer
 
         private string Render(Chart chart)
         {
-            if (press is null)
+            if (!drawsCharts)
                 return Render(chart.Data);
             _charts++;
             var wide = Invariant($"c{_charts}w");
             var narrow = Invariant($"c{_charts}n");
-            return $"<figure>\n<figcaption>{E(chart.Title)}</figcaption>\n<div class=\"wide\">{press.Draw(chart, ChartPress.Wide, wide)}</div>\n<div class=\"narrow\">{press.Draw(chart, ChartPress.Narrow, narrow)}</div>\n"
+            return $"<figure>\n<figcaption>{E(chart.Title)}</figcaption>\n<div class=\"wide\">{ChartPress.Draw(chart, ChartPress.Wide, wide)}</div>\n<div class=\"narrow\">{ChartPress.Draw(chart, ChartPress.Narrow, narrow)}</div>\n"
                 + $"<details class=\"numbers\"><summary>As a table</summary>\n{Render(chart.Data with { Caption = "" }, chart.Title)}</details>\n</figure>\n";
         }
 

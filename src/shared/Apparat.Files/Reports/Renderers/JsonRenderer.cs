@@ -37,7 +37,7 @@ public static class JsonRenderer
     }
 
     /// <summary>An estimate as an object; null where it is not defined.</summary>
-    public static JsonNode? Of(Estimate value) =>
+    internal static JsonNode? Of(Estimate value) =>
         value is not { IsDefined: true }
             ? null
             : new JsonObject

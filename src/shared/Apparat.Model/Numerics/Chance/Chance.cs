@@ -10,7 +10,7 @@ namespace Apparat.Model;
 /// </summary>
 /// <param name="seed">The seed of the ensemble.</param>
 /// <param name="run">The number of the run.</param>
-public readonly struct Chance(ulong seed, ulong run)
+internal readonly struct Chance(ulong seed, ulong run)
 {
     private const double Unit53 = 1.0 / (1UL << 53);
     private const double Half = 0.5 * Unit53;
@@ -20,9 +20,6 @@ public readonly struct Chance(ulong seed, ulong run)
     private readonly ulong _key = Key.Mix(Key.Mix(seed), run);
 
     private static int Width => Vector<ulong>.Count;
-
-    /// <summary>The seed.</summary>
-    public ulong Seed { get; } = seed;
 
     /// <summary>The run.</summary>
     public ulong Run { get; } = run;

@@ -3,12 +3,11 @@ using System.Runtime.CompilerServices;
 namespace Apparat.Model;
 
 /// <summary>Hashes that address randomness: of names, and of pairs of addresses. Fixed forever; changing one changes every result.</summary>
-public static class Key
+internal static class Key
 {
     /// <summary>The 64-bit address of a name: FNV-1a over its UTF-16 units, then <see cref="Mix(ulong)"/>.</summary>
     public static ulong Of(string name)
     {
-        ArgumentNullException.ThrowIfNull(name);
         var hash = 14695981039346656037UL;
         foreach (var c in name)
             hash = (hash ^ c) * 1099511628211UL;
@@ -30,7 +29,7 @@ public static class Key
 }
 
 /// <summary>What a draw is for. Named, so that a new purpose shifts no other draw.</summary>
-public readonly record struct Purpose(ulong Key)
+internal readonly record struct Purpose(ulong Key)
 {
     /// <summary>The purpose of that name.</summary>
     public static Purpose Of(string name) => new(Model.Key.Of(name));

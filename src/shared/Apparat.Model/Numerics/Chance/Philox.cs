@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
@@ -7,8 +6,7 @@ using System.Runtime.Intrinsics.X86;
 namespace Apparat.Model;
 
 /// <summary>Philox 4x32-10, a counter-based generator: random bits as a pure function of a key and a counter (Salmon and others, SC 2011).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Philox
+internal static class Philox
 {
     private const uint M0 = 0xD2511F53;
     private const uint M1 = 0xCD9E8D57;

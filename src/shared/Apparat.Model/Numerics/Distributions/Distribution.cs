@@ -29,107 +29,80 @@ public abstract record Distribution
 }
 
 /// <summary>A plain number.</summary>
-public sealed record Fixed(double Value) : Distribution
+internal sealed record Fixed(double Value) : Distribution
 {
-    /// <inheritdoc/>
     public override double Quantile(double u) => Value;
 
-    /// <inheritdoc/>
     public override double Mean => Value;
 
-    /// <inheritdoc/>
     public override double Low => Value;
 
-    /// <inheritdoc/>
     public override double High => Value;
 
-    /// <inheritdoc/>
     public override string Notation => N(Value);
 }
 
 /// <summary>Anywhere between two numbers, written <c>0.25..0.5</c>.</summary>
-public sealed record Uniform(double From, double To) : Distribution
+internal sealed record Uniform(double From, double To) : Distribution
 {
-    /// <inheritdoc/>
     public override double Quantile(double u) => From + (u * (To - From));
 
-    /// <inheritdoc/>
     public override double Mean => 0.5 * (From + To);
 
-    /// <inheritdoc/>
     public override double Low => From;
 
-    /// <inheritdoc/>
     public override double High => To;
 
-    /// <inheritdoc/>
     public override string Notation => $"{N(From)}..{N(To)}";
 }
 
 /// <summary>Bell-shaped, written <c>normal(0, 1)</c>.</summary>
-public sealed record Normal(double Centre, double Spread) : Distribution
+internal sealed record Normal(double Centre, double Spread) : Distribution
 {
-    /// <inheritdoc/>
     public override double Quantile(double u) => Centre + (Spread * StableMath.NormalQuantile(u));
 
-    /// <inheritdoc/>
     public override double Mean => Centre;
 
-    /// <inheritdoc/>
     public override double Low => double.NegativeInfinity;
 
-    /// <inheritdoc/>
     public override double High => double.PositiveInfinity;
 
-    /// <inheritdoc/>
     public override string Notation => $"normal({N(Centre)}, {N(Spread)})";
 }
 
 /// <summary>Positive, bell-shaped in its logarithm, written <c>lognormal(median, spread)</c>.</summary>
-public sealed record LogNormal(double Median, double Sigma) : Distribution
+internal sealed record LogNormal(double Median, double Sigma) : Distribution
 {
-    /// <inheritdoc/>
     public override double Quantile(double u) => Median * StableMath.Exp(Sigma * StableMath.NormalQuantile(u));
 
-    /// <inheritdoc/>
     public override double Mean => Median * StableMath.Exp(0.5 * Sigma * Sigma);
 
-    /// <inheritdoc/>
     public override double Low => 0;
 
-    /// <inheritdoc/>
     public override double High => double.PositiveInfinity;
 
-    /// <inheritdoc/>
     public override string Notation => $"lognormal({N(Median)}, {N(Sigma)})";
 }
 
 /// <summary>A share between 0 and 1, written <c>beta(6, 3)</c>.</summary>
-public sealed record Beta(double A, double B) : Distribution
+internal sealed record Beta(double A, double B) : Distribution
 {
-    /// <inheritdoc/>
     public override double Quantile(double u) => StableMath.InverseIncompleteBeta(u, A, B);
 
-    /// <inheritdoc/>
     public override double Mean => A / (A + B);
 
-    /// <inheritdoc/>
     public override double Low => 0;
 
-    /// <inheritdoc/>
     public override double High => 1;
 
-    /// <inheritdoc/>
     public override string Notation => $"beta({N(A)}, {N(B)})";
 }
 
 /// <summary>Another belief kept within bounds, written <c>normal(0, 1) within -1..1</c>.</summary>
-public sealed record Truncated(Distribution Inner, double From, double To) : Distribution
+internal sealed record Truncated(Distribution Inner, double From, double To) : Distribution
 {
-    /// <inheritdoc/>
     public override double Quantile(double u) => Math.Clamp(Inner.Quantile(u), From, To);
 
-    /// <inheritdoc/>
     /// <remarks>The mean of its quantiles at 10,000 midpoints.</remarks>
     public override double Mean
     {
@@ -143,12 +116,9 @@ public sealed record Truncated(Distribution Inner, double From, double To) : Dis
         }
     }
 
-    /// <inheritdoc/>
     public override double Low => Math.Max(From, Inner.Low);
 
-    /// <inheritdoc/>
     public override double High => Math.Min(To, Inner.High);
 
-    /// <inheritdoc/>
     public override string Notation => $"{Inner.Notation} within {N(From)}..{N(To)}";
 }

@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 
 namespace Apparat.Model;
 
 /// <summary>Reads numbers and beliefs as scenario files write them.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class DistributionText
+internal static class DistributionText
 {
     /// <summary>What can be written where a number is expected.</summary>
     public const string Forms =

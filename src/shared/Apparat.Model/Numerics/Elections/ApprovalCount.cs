@@ -1,9 +1,8 @@
 namespace Apparat.Model;
 
 /// <summary>A vote for each candidate one approves of: of those above what the field is worth on the average (Brams and Fishburn 1978).</summary>
-public sealed class ApprovalCount : ElectionCount
+internal sealed class ApprovalCount : ElectionCount
 {
-    /// <inheritdoc/>
     public override int Elect(in BallotPapers papers, int seats, ReadOnlySpan<double> lots, Span<int> elected)
     {
         Span<double> votes = stackalloc double[papers.Candidates];

@@ -119,9 +119,8 @@ public abstract class ElectionCount
 }
 
 /// <summary>A count of a single winner, repeated for every further seat among those who are left.</summary>
-public abstract class OneByOne : ElectionCount
+internal abstract class OneByOne : ElectionCount
 {
-    /// <inheritdoc/>
     public sealed override int Elect(in BallotPapers papers, int seats, ReadOnlySpan<double> lots, Span<int> elected)
     {
         var left = papers.All;

@@ -1,9 +1,8 @@
 namespace Apparat.Model;
 
 /// <summary>As many votes as seats, one for each of those liked best: a bare majority that is of one mind takes every seat.</summary>
-public sealed class BlockCount : ElectionCount
+internal sealed class BlockCount : ElectionCount
 {
-    /// <inheritdoc/>
     public override int Elect(in BallotPapers papers, int seats, ReadOnlySpan<double> lots, Span<int> elected)
     {
         Span<double> votes = stackalloc double[papers.Candidates];

@@ -6,9 +6,8 @@ namespace Apparat.Model;
 /// Elects the candidate who beats every other in pairs (Condorcet 1785). Where the pairs go in a circle, the one whose worst defeat is
 /// the smallest (Simpson 1969; Kramer 1977).
 /// </summary>
-public sealed class CondorcetCount : OneByOne
+internal sealed class CondorcetCount : OneByOne
 {
-    /// <inheritdoc/>
     protected override int Winner(in BallotPapers papers, uint among, ReadOnlySpan<double> lots)
     {
         Span<double> worst = stackalloc double[papers.Candidates];

@@ -5,9 +5,8 @@ namespace Apparat.Model;
 /// <summary>
 /// The instant run-off: the last drops out and their papers pass on, until one has more than half of those that still count.
 /// </summary>
-public sealed class InstantRunoffCount : OneByOne
+internal sealed class InstantRunoffCount : OneByOne
 {
-    /// <inheritdoc/>
     protected override int Winner(in BallotPapers papers, uint among, ReadOnlySpan<double> lots)
     {
         Span<double> votes = stackalloc double[papers.Candidates];

@@ -3,9 +3,8 @@ using System.Numerics;
 namespace Apparat.Model;
 
 /// <summary>More than half of the votes, or else a second vote between the two first.</summary>
-public sealed class RunOffCount : OneByOne
+internal sealed class RunOffCount : OneByOne
 {
-    /// <inheritdoc/>
     protected override int Winner(in BallotPapers papers, uint among, ReadOnlySpan<double> lots)
     {
         Span<double> votes = stackalloc double[papers.Candidates];

@@ -7,9 +7,8 @@ namespace Apparat.Model;
 /// passes on, from all their papers alike and in fractions (Gregory 1880); if nobody has, the last drops out and their papers pass on
 /// whole.
 /// </summary>
-public sealed class TransferableCount : ElectionCount
+internal sealed class TransferableCount : ElectionCount
 {
-    /// <inheritdoc/>
     public override int Elect(in BallotPapers papers, int seats, ReadOnlySpan<double> lots, Span<int> elected)
     {
         Span<double> votes = stackalloc double[papers.Candidates];

@@ -1,7 +1,7 @@
 namespace Apparat.Model;
 
 /// <summary>The part of all power that must be exceeded to rule, in [1/2, 1): a fraction, so that boundaries are compared exactly.</summary>
-public readonly record struct Supermajority
+internal readonly record struct Supermajority
 {
     /// <summary>A fraction in [1/2, 1).</summary>
     /// <exception cref="ArgumentOutOfRangeException">It is not in that range.</exception>

@@ -15,7 +15,7 @@ namespace Apparat.Model;
 /// and the strongest part of X is the strongest among those of X less one member. So one pass over all coalitions, parts before wholes, settles
 /// all of them in n 2^(n-1) steps, where the recursion of the paper takes 3^n. Powers that are whole numbers are compared exactly.
 /// </remarks>
-public static class UltimateRulingCoalition
+internal static class UltimateRulingCoalition
 {
     /// <summary>The most members for which all coalitions are looked at (256 MB of working memory).</summary>
     public const int MostMembers = 25;

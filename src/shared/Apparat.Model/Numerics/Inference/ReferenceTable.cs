@@ -5,7 +5,7 @@ namespace Apparat.Model;
 /// Euclidean, with each summary divided by its standard deviation; one that never varies does not count.
 /// </summary>
 /// <param name="summaries">At least one column, with a value for each simulation.</param>
-public sealed class ReferenceTable(double[][] summaries)
+internal sealed class ReferenceTable(double[][] summaries)
 {
     private readonly double[] _scales = Array.ConvertAll(summaries, s =>
         s.Min() < s.Max() ? 1 / Math.Sqrt(new WeightedSample(s).Variance) : 0
@@ -87,7 +87,7 @@ public sealed class ReferenceTable(double[][] summaries)
 }
 
 /// <summary>The simulations that came closest to what was observed.</summary>
-public sealed class Neighbours
+internal sealed class Neighbours
 {
     private readonly double[][] _offsets;
     private readonly RidgeRegression _regression;

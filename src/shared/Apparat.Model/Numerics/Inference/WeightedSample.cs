@@ -3,7 +3,7 @@ namespace Apparat.Model;
 /// <summary>Values that count by their weights.</summary>
 /// <param name="values">At least one value.</param>
 /// <param name="weights">A weight of 0 or more for each, not all 0.</param>
-public sealed class WeightedSample(double[] values, double[] weights)
+internal sealed class WeightedSample(double[] values, double[] weights)
 {
     private readonly double _total = weights.Sum();
 

@@ -4,7 +4,7 @@ namespace Apparat.Model;
 /// Opinions that give way to those of others but stay anchored where they began (Friedkin and Johnsen 1999):
 /// x(t+1) = A W x(t) + (I - A) x(0), with susceptibilities A in [0,1] and weights W whose rows sum to 1.
 /// </summary>
-public static class FriedkinJohnsen
+internal static class FriedkinJohnsen
 {
     /// <summary>One step with a row of weights a person.</summary>
     /// <param name="weights">Weights, row by row: how much each listens to each.</param>

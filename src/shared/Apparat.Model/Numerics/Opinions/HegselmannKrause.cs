@@ -3,7 +3,7 @@ namespace Apparat.Model;
 /// <summary>
 /// Opinions that heed only those near them: each moves to the mean of all within a bound, itself included (Hegselmann and Krause 2002).
 /// </summary>
-public static class HegselmannKrause
+internal static class HegselmannKrause
 {
     /// <summary>Distances this close to the bound count as within it, so that evenly spaced opinions do not depend on rounding.</summary>
     public const double Tolerance = 1e-12;

@@ -58,7 +58,7 @@ public sealed record Estimate(double Value, double Low, double High, double Stan
 }
 
 /// <summary>Proportions and their intervals.</summary>
-public static class Proportion
+internal static class Proportion
 {
     /// <summary>Wilson's interval; undefined for no runs.</summary>
     public static Estimate Wilson(long successes, long runs)
@@ -133,7 +133,7 @@ public readonly record struct PairedCounts(long Both, long OnlyFirst, long OnlyS
 }
 
 /// <summary>Mean and spread of a stream of numbers (Welford 1962); parts merge in a fixed order to identical results.</summary>
-public struct Moments
+internal struct Moments
 {
     private double _m2;
 
@@ -159,42 +159,5 @@ public struct Moments
         var delta = value - Mean;
         Mean += delta / Count;
         _m2 += delta * (value - Mean);
-    }
-}
-
-/// <summary>Bootstrap intervals whose resamples use keyed random numbers.</summary>
-public static class Bootstrap
-{
-    private static readonly Purpose Resample = Purpose.Of("bootstrap");
-
-    /// <summary>Percentile interval of the mean.</summary>
-    public static Estimate Mean(ReadOnlySpan<double> values, int resamples, ulong seed)
-    {
-        if (values.IsEmpty)
-            return Estimate.Undefined(0);
-        var means = new double[resamples];
-        for (var r = 0; r < resamples; r++)
-        {
-            var chance = new Chance(seed, (ulong)r);
-            var sum = 0.0;
-            for (var i = 0; i < values.Length; i++)
-                sum += values[chance.Below(values.Length, Resample, (ulong)i, 0)];
-            means[r] = sum / values.Length;
-        }
-        Array.Sort(means);
-        var moments = new Moments();
-        foreach (var m in means)
-            moments.Add(m);
-        var mean = 0.0;
-        foreach (var v in values)
-            mean += v;
-        return new(
-            mean / values.Length,
-            means[(int)(0.025 * (resamples - 1))],
-            means[(int)Math.Ceiling(0.975 * (resamples - 1))],
-            Math.Sqrt(moments.Variance),
-            values.Length,
-            IntervalKind.Bootstrap
-        );
     }
 }

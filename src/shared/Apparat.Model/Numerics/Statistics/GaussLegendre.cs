@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Apparat.Model;
 
 /// <summary>Gauss-Legendre quadrature on [0,1]: n nodes integrate every polynomial of degree 2n-1 without error but rounding.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class GaussLegendre
+internal static class GaussLegendre
 {
     /// <summary>Nodes in ascending order and their weights, which sum to 1. Nodes are symmetric about 1/2.</summary>
     /// <exception cref="ArgumentOutOfRangeException">Less than one node is asked for.</exception>

@@ -6,7 +6,7 @@ namespace Apparat.Model;
 /// <param name="Value">The value.</param>
 /// <param name="Low">Lower bound.</param>
 /// <param name="High">Upper bound.</param>
-public readonly record struct Interval(double Value, double Low, double High) : IArithmetic<Interval>
+internal readonly record struct Interval(double Value, double Low, double High) : IArithmetic<Interval>
 {
     /// <summary>Half the width.</summary>
     public double HalfWidth => 0.5 * (High - Low);
@@ -14,7 +14,6 @@ public readonly record struct Interval(double Value, double Low, double High) : 
     /// <summary>A value without error.</summary>
     public static Interval Exact(double value) => new(value, value, value);
 
-    /// <inheritdoc/>
     public static Interval Of(BigInteger whole) => Exact((double)whole);
 
     /// <summary>

@@ -1,7 +1,7 @@
 namespace Apparat.Model;
 
 /// <summary>The middle of several numbers.</summary>
-public static class Median
+internal static class Median
 {
     /// <summary>The middle number, of an even count the mean of the two in the middle.</summary>
     /// <param name="numbers">The numbers, none of them infinite.</param>

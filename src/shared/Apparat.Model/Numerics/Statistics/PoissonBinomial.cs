@@ -6,7 +6,7 @@ using System.Runtime.Intrinsics;
 namespace Apparat.Model;
 
 /// <summary>How many of several independent voters, each with a probability of their own, say yes.</summary>
-public static class PoissonBinomial
+internal static class PoissonBinomial
 {
     /// <summary>Up to this many voters the tail is worked out exactly.</summary>
     public const int ExactUpTo = 64;

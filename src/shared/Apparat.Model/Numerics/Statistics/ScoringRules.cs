@@ -1,7 +1,7 @@
 namespace Apparat.Model;
 
 /// <summary>Proper scoring rules: lower is better, and nobody gains by stating anything but their real belief (Gneiting and Raftery 2007).</summary>
-public static class ScoringRules
+internal static class ScoringRules
 {
     /// <summary>
     /// The continuous ranked probability score of a sample in ascending order. It is the absolute error if the sample is one value, and the
@@ -21,7 +21,6 @@ public static class ScoringRules
     /// <summary>Scores probabilities against what happened.</summary>
     public static ProbabilityScores Of(IReadOnlyCollection<(double Probability, bool Happened)> forecasts)
     {
-        ArgumentNullException.ThrowIfNull(forecasts);
         var rate = Rate(forecasts);
         var groups = forecasts
             .GroupBy(f => f.Probability)
@@ -51,4 +50,4 @@ public static class ScoringRules
 /// <param name="Reliability">How far each stated probability lies from how often the event then happened.</param>
 /// <param name="Resolution">How much those frequencies differ from the overall one.</param>
 /// <param name="Uncertainty">The Brier score of always stating the overall frequency.</param>
-public sealed record ProbabilityScores(int Count, double Brier, double Log, double Reliability, double Resolution, double Uncertainty);
+internal sealed record ProbabilityScores(int Count, double Brier, double Log, double Reliability, double Resolution, double Uncertainty);

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Apparat.Scenarios;
 
 /// <summary>The sentences that can be said of one dated record, and the names it answers to.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClaimLanguage
+internal sealed class ClaimLanguage
 {
     private static readonly string[] Denials = ["not", "never"];
     private static readonly string[] Auxiliaries = ["did", "does", "do"];
@@ -24,16 +21,11 @@ public sealed class ClaimLanguage
     public ImmutableArray<(string Alias, string Name)> LooseNames { get; internal init; } = [];
 
     /// <summary>Reads one assertion; null if it is none.</summary>
-    public Saying? Read(string text)
-    {
-        ArgumentNullException.ThrowIfNull(text);
-        return Read(text, null, 0, null);
-    }
+    public Saying? Read(string text) => Read(text, null, 0, null);
 
     /// <summary>A text with every name replaced by the record's own, so that wordings can be compared.</summary>
     public string Named(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var padded = $" {text} ";
         foreach (var (alias, name) in _aliases)
             padded = padded.Replace($" {alias} ", $" {name} ");

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Apparat.Scenarios;
 
 /// <summary>The result of reading the claims about a case.</summary>
@@ -9,8 +7,7 @@ namespace Apparat.Scenarios;
 /// <param name="Language">The language to say more in.</param>
 /// <param name="Diagnostics">Everything to tell about the files.</param>
 /// <param name="Lines">Their lines by name.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClaimsResult(
+internal sealed record ClaimsResult(
     DatedRecord Record,
     ImmutableArray<Claim> Claims,
     ImmutableArray<PopularAccount> Accounts,
@@ -26,8 +23,7 @@ public sealed record ClaimsResult(
 }
 
 /// <summary>Reads claims and accounts, each a CSV table or a YAML file. Bad input gives diagnostics, never an exception.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClaimReader
+internal sealed class ClaimReader
 {
     private static readonly string[] Fields =
     [
@@ -72,8 +68,6 @@ public sealed class ClaimReader
         Func<string, byte[]?> open
     )
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(files);
         var diagnostics = new Diagnostics();
         var given = files.ToList();
         var context = new BindingContext(lexicon, diagnostics, name =>

@@ -1,17 +1,13 @@
-using System.ComponentModel;
-
 namespace Apparat.Scenarios;
 
 /// <summary>The time at the end of a sentence: "on 2025-01-17", "in May 2025", "from 2025 until 2026-06".</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PeriodText
+internal static class PeriodText
 {
     private const int MostWords = 9;
 
     /// <summary>Splits a sentence into its words and its period. An end that is not given is null.</summary>
     public static (string Words, DateOnly? From, DateOnly? Until) Split(string sentence)
     {
-        ArgumentNullException.ThrowIfNull(sentence);
         var words = sentence.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         for (var at = Math.Max(1, words.Length - MostWords); at < words.Length - 1; at++)
         {

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Apparat.Scenarios;
 
 /// <summary>The textbook notation of weighted games: <c>[51; 50, 49, 1]</c>.</summary>
-public static partial class GameNotation
+internal static partial class GameNotation
 {
     /// <summary>Reads <c>[q; w1, ..., wn]</c>; <c>20x1</c> stands for twenty players of weight 1.</summary>
     public static GameResult Read(string text) => Read(text, wins: null);
@@ -12,7 +12,6 @@ public static partial class GameNotation
     /// <summary>The same; <paramref name="wins"/> says who wins in place of the quota, of <c>votes</c> or <c>members</c>.</summary>
     public static GameResult Read(string text, string? wins)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var diagnostics = new Diagnostics();
         const string Place = "game";
         var lines = new Dictionary<string, ImmutableArray<string>>() { [Place] = [text] };

@@ -7,7 +7,7 @@ namespace Apparat.Scenarios;
 /// <param name="Game">The game; null if errors leave none.</param>
 /// <param name="Diagnostics">Everything to tell about its file.</param>
 /// <param name="Lines">The lines of its files by name, for printing places.</param>
-public sealed record GameResult(
+internal sealed record GameResult(
     VotingGame? Game,
     ImmutableArray<Diagnostic> Diagnostics,
     IReadOnlyDictionary<string, ImmutableArray<string>> Lines
@@ -17,7 +17,7 @@ public sealed record GameResult(
 /// Reads games: YAML files with named players and their attributes, and CSV tables of players headed by comments. Bad input gives
 /// diagnostics, never an exception. The textbook notation is <see cref="GameNotation"/>.
 /// </summary>
-public sealed partial class GameReader
+internal sealed partial class GameReader
 {
     /// <summary>The most entries of players a game may have.</summary>
     public const int MostPlayers = 100_000;
@@ -33,7 +33,6 @@ public sealed partial class GameReader
     /// <exception cref="FileNotFoundException">There is no such file.</exception>
     public static GameResult Read(string path, string? wins = null)
     {
-        ArgumentNullException.ThrowIfNull(path);
         if (!File.Exists(path))
             throw new FileNotFoundException($"There is no game at {path}.", path);
         return Read(Path.GetFileName(path), InputFile.Read(path), InputFile.Beside(Path.GetDirectoryName(Path.GetFullPath(path))!), wins);

@@ -3,7 +3,7 @@ using System.Text;
 namespace Apparat.Scenarios;
 
 /// <summary>Prints diagnostics for people: place, message, the line with a caret, what was expected, the likely repair.</summary>
-public static class DiagnosticText
+internal static class DiagnosticText
 {
     private const int Width = 150;
     private const int Wrap = 110;
@@ -14,8 +14,6 @@ public static class DiagnosticText
     /// <param name="folder">What stands before the names of files, as <see cref="ReadResult.Folder"/>.</param>
     public static string Render(Diagnostic diagnostic, IReadOnlyDictionary<string, ImmutableArray<string>> lines, string folder = "")
     {
-        ArgumentNullException.ThrowIfNull(diagnostic);
-        ArgumentNullException.ThrowIfNull(lines);
         var text = new StringBuilder();
         var (span, place) = (diagnostic.Span, "");
         if (span.Line > 0)

@@ -3,7 +3,7 @@ using Row = (int Line, string[] Cells);
 namespace Apparat.Scenarios;
 
 /// <summary>Reads what really happened: a table with the columns date, measure and value, or with a date and one column for each measure.</summary>
-public sealed class ObservedTable
+internal sealed class ObservedTable
 {
     private const int MostTargets = 1_000;
     private static readonly string[] DateHeadings = ["date", "day", "month", "year"];
@@ -35,8 +35,6 @@ public sealed class ObservedTable
     /// <summary>What the text of a file asks to forecast. It must not be used if there are errors.</summary>
     public static ImmutableArray<ForecastTarget> Read(string file, string text, Scenario scenario, Lexicon lexicon, Diagnostics diagnostics)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(diagnostics);
         var date = Array.Find(DateHeadings, h => TableText.Read(file, text, new Diagnostics(), h) is not null);
         if (
             TableText.Read(file, text, diagnostics, date is null ? ["date", "measure", "value"] : [date]) is not { } table

@@ -3,7 +3,7 @@ namespace Apparat.Scenarios;
 /// <summary>A law that comes with Apparat. Its files are inside the program, so a scenario in memory can use it too.</summary>
 /// <param name="Id">Its short name, as <c>under</c> takes it.</param>
 /// <param name="Name">The organisations it applies to.</param>
-public sealed record ShippedLaw(string Id, string Name)
+internal sealed record ShippedLaw(string Id, string Name)
 {
     private const string Folder = "laws/";
 

@@ -1,9 +1,6 @@
-using System.ComponentModel;
-
 namespace Apparat.Scenarios;
 
 /// <summary>What a node of a YAML file is.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum NodeKind
 {
     /// <summary>A piece of text. All scalars are text: 3.1 and 3.10 differ.</summary>
@@ -17,7 +14,6 @@ public enum NodeKind
 }
 
 /// <summary>A node of a YAML file with the exact place where it stands.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Node
 {
     /// <summary>What it is.</summary>

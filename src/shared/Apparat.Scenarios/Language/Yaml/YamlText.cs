@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
 namespace Apparat.Scenarios;
 
 /// <summary>A YAML file as nodes with exact places. Hostile input gives a diagnostic: too big, too deep, aliases, bad bytes, repeated keys.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class YamlText
 {
     /// <summary>The largest file that is read, in bytes.</summary>
@@ -36,7 +34,7 @@ public sealed class YamlText
     internal DateNumberFormatDetector Format { get; }
 
     /// <summary>Reads bytes; says what is wrong with them in <paramref name="diagnostics"/>.</summary>
-    public static YamlText Read(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics) =>
+    internal static YamlText Read(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics) =>
         Read(path, bytes, diagnostics, "Check that this is the right file and that it was saved.");
 
     /// <summary>The same, with advice for an empty file of this kind.</summary>
@@ -50,7 +48,8 @@ public sealed class YamlText
     }
 
     /// <summary>The text of a file; null, with a diagnostic, if there are too many bytes or they are no text.</summary>
-    public static string? Decode(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics) => TextFile.Read(path, bytes, diagnostics);
+    internal static string? Decode(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics) =>
+        TextFile.Read(path, bytes, diagnostics);
 
     /// <summary>A file of which only the name matters: for cells of tables.</summary>
     internal static YamlText Plain(string path) => new(path, "");

@@ -5,7 +5,7 @@ namespace Apparat.Vocabulary;
 /// seats hold, or if the record says that its deaths are given.
 /// </summary>
 [Sentence("people die of age", Example = "people die of age")]
-public sealed record Mortality : AgeRule
+internal sealed record Mortality : AgeRule
 {
     private const double Sixty = 60;
 
@@ -17,6 +17,5 @@ public sealed record Mortality : AgeRule
     public Parameter Doubling { get; init; } =
         new("mortality_doubling", new Uniform(8, 10), "years", "in how many years of age the rate of death doubles", "life-table");
 
-    /// <inheritdoc/>
     public override double DeathRate(Situation now, double age) => now[AtSixty] * StableMath.Pow(2, (age - Sixty) / now[Doubling]);
 }

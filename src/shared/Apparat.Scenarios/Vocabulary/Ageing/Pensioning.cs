@@ -6,7 +6,7 @@ namespace Apparat.Vocabulary;
 /// They then leave all their posts. Only a day of birth makes somebody old.
 /// </summary>
 [Sentence("the old are pensioned off", Example = "the old are pensioned off")]
-public sealed record Pensioning : AgeRule
+internal sealed record Pensioning : AgeRule
 {
     /// <summary>Bodies that have an age limit mostly put it between 65 and 75.</summary>
     public Parameter Age { get; init; } =
@@ -19,6 +19,5 @@ public sealed record Pensioning : AgeRule
             Accrues = Accrual.Share,
         };
 
-    /// <inheritdoc/>
     public override double ChanceOfPension(Situation now, double age) => age >= now[Age] ? now[Rate] : 0;
 }

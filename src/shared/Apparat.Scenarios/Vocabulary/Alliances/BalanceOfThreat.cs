@@ -6,9 +6,8 @@ namespace Apparat.Vocabulary;
 /// </summary>
 [Standard]
 [Sentence("alliances balance against the greatest threat", Example = "alliances balance against the greatest threat")]
-public sealed record BalanceOfThreat : Balancing
+internal sealed record BalanceOfThreat : Balancing
 {
-    /// <inheritdoc/>
     protected override int Target(Rivalry now, out int active)
     {
         var rivals = now.StillActive;

@@ -4,7 +4,7 @@ namespace Apparat.Vocabulary;
 /// What rules of balancing have in common: contenders join against one target, the nearer in policy and the more used to each other the
 /// sooner (Walt 1987). They differ in who the target is.
 /// </summary>
-public abstract record Balancing : Threats
+internal abstract record Balancing : Threats
 {
     /// <summary>Sensitivity to threat.</summary>
     public Parameter ThreatWeight { get; init; } = Sensitivity;
@@ -27,7 +27,6 @@ public abstract record Balancing : Threats
     /// <summary>How long an alliance keeps a target after a motion against them; shared with every decided question.</summary>
     public Parameter Repose { get; init; } = new Pace().Repose;
 
-    /// <inheritdoc/>
     public override void Sides(Rivalry now, Span<sbyte> side)
     {
         side.Clear();
@@ -60,7 +59,6 @@ public abstract record Balancing : Threats
         }
     }
 
-    /// <inheritdoc/>
     /// <remarks>The same reasons as for joining a bloc, with the target compared to the person who asks.</remarks>
     public override double Accepts(Rivalry now, int asked, int by, int target)
     {

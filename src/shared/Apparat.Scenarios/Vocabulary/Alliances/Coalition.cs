@@ -4,7 +4,7 @@ namespace Apparat.Vocabulary;
 /// What rules that form a coalition of contenders have in common: powers are followings as they were a while ago, seen with a little noise,
 /// and of those outside the coalition who hold the prize the strongest becomes its target.
 /// </summary>
-public abstract record Coalition : Threats
+internal abstract record Coalition : Threats
 {
     private const int Most = 16;
 
@@ -12,7 +12,6 @@ public abstract record Coalition : Threats
     public Parameter Noise { get; init; } =
         new("power_noise", new Fixed(0.02), "share of the decisive body", "noise with which contenders' powers are seen", "declared");
 
-    /// <inheritdoc/>
     public override void Sides(Rivalry now, Span<sbyte> side)
     {
         side.Clear();

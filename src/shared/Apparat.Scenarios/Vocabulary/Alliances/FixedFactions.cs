@@ -4,12 +4,10 @@ namespace Apparat.Vocabulary;
 /// The same contenders stand together against the same others all the time, as a historian describes it. The rest do not take sides.
 /// </summary>
 [Sentence("{faction} stands/stand together against {others}", Example = "Anna, Bert stand together against Carl")]
-public sealed record FixedFactions(ImmutableArray<PersonId> Faction, ImmutableArray<PersonId> Others) : Threats
+internal sealed record FixedFactions(ImmutableArray<PersonId> Faction, ImmutableArray<PersonId> Others) : Threats
 {
-    /// <inheritdoc/>
     public override bool IsFixed => true;
 
-    /// <inheritdoc/>
     public override void Sides(Rivalry now, Span<sbyte> side)
     {
         side.Clear();

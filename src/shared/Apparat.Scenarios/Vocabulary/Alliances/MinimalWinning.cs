@@ -5,7 +5,7 @@ namespace Apparat.Vocabulary;
 /// 1962).
 /// </summary>
 [Sentence("alliances form the minimal winning coalition", Example = "alliances form the minimal winning coalition")]
-public sealed record MinimalWinning : Coalition
+internal sealed record MinimalWinning : Coalition
 {
     /// <summary>The minimal winning coalition as bits: of those with more than half of all power the weakest, the first of them on ties.</summary>
     public static uint Find(ReadOnlySpan<double> power)
@@ -22,6 +22,5 @@ public sealed record MinimalWinning : Coalition
         return best;
     }
 
-    /// <inheritdoc/>
     protected override uint Form(Rivalry now, ReadOnlySpan<double> power) => Find(power);
 }

@@ -5,7 +5,7 @@ namespace Apparat.Vocabulary;
 /// on average. The average decides only between equals.
 /// </summary>
 [Sentence("alliances balance against whoever is most feared", Example = "alliances balance against whoever is most feared")]
-public sealed record MostFeared : Balancing
+internal sealed record MostFeared : Balancing
 {
     private const int Most = 16;
 
@@ -45,7 +45,6 @@ public sealed record MostFeared : Balancing
         return System.Numerics.BitOperations.PopCount(active) < 2 ? -1 : target;
     }
 
-    /// <inheritdoc/>
     protected override int Target(Rivalry now, out int active)
     {
         var n = Math.Min(now.Count, Most);

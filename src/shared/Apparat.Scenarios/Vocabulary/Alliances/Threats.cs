@@ -3,7 +3,7 @@ namespace Apparat.Vocabulary;
 /// <summary>
 /// How threatening each contender looks to each other: part visible esteem, part the following that votes have shown, a little noise.
 /// </summary>
-public abstract record Threats : AllianceRule
+internal abstract record Threats : AllianceRule
 {
     /// <summary>Sensitivity to threat, shared with the motive it moves.</summary>
     internal static readonly Parameter Sensitivity = new(
@@ -42,10 +42,8 @@ public abstract record Threats : AllianceRule
     public Parameter RivalsInsight { get; init; } =
         new("rivals_insight", new Fixed(0), "share", "how far the rivals alone see support as it really is", "declared");
 
-    /// <inheritdoc/>
     public override double Temperature(Situation now) => now[Softness];
 
-    /// <inheritdoc/>
     public override void Perceive(Rivalry now)
     {
         var chi = now.Now[Visibility];

@@ -4,13 +4,12 @@ namespace Apparat.Vocabulary;
 /// Contenders form a coalition that no winning part of it wants to break (ultimate ruling coalition; Acemoglu, Egorov and Sonin 2008).
 /// </summary>
 [Sentence("alliances form the ultimate ruling coalition", Example = "alliances form the ultimate ruling coalition")]
-public sealed record UltimateCoalition : Coalition
+internal sealed record UltimateCoalition : Coalition
 {
     /// <summary>The part of all power a coalition must exceed to expel the others.</summary>
     public Parameter Majority { get; init; } =
         new("alpha", new Fixed(0.5), "share of power", "what a coalition must exceed to expel the others", "acemoglu2008");
 
-    /// <inheritdoc/>
     protected override uint Form(Rivalry now, ReadOnlySpan<double> power)
     {
         // Every number up to 12 divides it, so that half, three fifths and four sevenths are themselves.

@@ -4,9 +4,8 @@ namespace Apparat.Vocabulary;
 
 /// <summary>A vote in the record passed, with these numbers if the sentence gives them.</summary>
 [Sentence("{vote} was|is carried [by {for} to {against}] [{days}]", Example = "the report was carried by 559 to 65 in 1925")]
-public sealed record Carried(VoteId Vote, int? For = null, int? Against = null, Days? Days = null) : Assertion
+internal sealed record Carried(VoteId Vote, int? For = null, int? Against = null, Days? Days = null) : Assertion
 {
-    /// <inheritdoc/>
     protected override Judgement Look(DatedRecord record)
     {
         var rows = record

@@ -5,9 +5,8 @@ namespace Apparat.Vocabulary;
     "{chooser} chooses|choose|chose|elects|elect|elected|appoints|appoint|appointed [members of] {office}",
     Example = "Board chooses Chair"
 )]
-public sealed record Chooses(SubjectId Chooser, OrganId Office) : Assertion
+internal sealed record Chooses(SubjectId Chooser, OrganId Office) : Assertion
 {
-    /// <inheritdoc/>
     protected override Judgement Look(DatedRecord record)
     {
         var office = record.Offices[Office.Index];

@@ -4,9 +4,8 @@ namespace Apparat.Vocabulary;
 
 /// <summary>A number in the record for this time is equal to, above or below another. If sources give different numbers, both are shown.</summary>
 [Sentence("{count} were|was|are|is {compared} {number} [{days}]", Example = "the secretaries appointed were at most 31 in December 1923")]
-public sealed record Counted(CountId Count, Compared Compared, int Number, Days? Days = null) : Assertion
+internal sealed record Counted(CountId Count, Compared Compared, int Number, Days? Days = null) : Assertion
 {
-    /// <inheritdoc/>
     protected override Judgement Look(DatedRecord record)
     {
         var rows = record.Counts.Where(c => c.Count == Count && IsIn(c.When, Days)).ToList();

@@ -2,12 +2,10 @@ namespace Apparat.Vocabulary;
 
 /// <summary>Each of these people died in this time.</summary>
 [Sentence("{people} died|dies|die [{days}]", Example = "Anna, Bert died in 1924")]
-public sealed record Died(ImmutableArray<PersonId> People, Days? Days = null) : Assertion
+internal sealed record Died(ImmutableArray<PersonId> People, Days? Days = null) : Assertion
 {
-    /// <inheritdoc/>
     public override bool Implies(Assertion other) => other is Died died && died.People.All(People.Contains) && FallsInto(Days, died.Days);
 
-    /// <inheritdoc/>
     protected override Judgement Look(DatedRecord record) => Judgement.All(People.Select(p => Of(record, p)));
 
     private Judgement Of(DatedRecord record, PersonId person)

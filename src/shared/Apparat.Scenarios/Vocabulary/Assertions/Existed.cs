@@ -2,12 +2,10 @@ namespace Apparat.Vocabulary;
 
 /// <summary>An office or body already existed at this time.</summary>
 [Sentence("{office} existed|exists|exist [{days}]", Example = "Chair existed before 1922")]
-public sealed record Existed(OrganId Office, Days? Days = null) : Assertion
+internal sealed record Existed(OrganId Office, Days? Days = null) : Assertion
 {
-    /// <inheritdoc/>
     public override bool Implies(Assertion other) => other is Existed it && it.Office == Office && LastsInto(Days, it.Days);
 
-    /// <inheritdoc/>
     protected override Judgement Look(DatedRecord record)
     {
         var office = record.Offices[Office.Index];

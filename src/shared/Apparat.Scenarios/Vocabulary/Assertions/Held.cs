@@ -7,13 +7,11 @@ namespace Apparat.Vocabulary;
 /// </summary>
 [Sentence("{person} held|holds|hold|had|has|headed|heads|head|was|is [a member of] {office} [{days}]", Example = "Anna held Chair in 1922")]
 [Sentence("{person} sat|sits|sit|was|is in|on {office} [{days}]")]
-public sealed record Held(PersonId Person, OrganId Office, Days? Days = null) : Assertion
+internal sealed record Held(PersonId Person, OrganId Office, Days? Days = null) : Assertion
 {
-    /// <inheritdoc/>
     public override bool Implies(Assertion other) =>
         other is Held held && held.Person == Person && held.Office == Office && LastsInto(Days, held.Days);
 
-    /// <inheritdoc/>
     protected override Judgement Look(DatedRecord record)
     {
         var his = new Tenancy(record, Person, Office);

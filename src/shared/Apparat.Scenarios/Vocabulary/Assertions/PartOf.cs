@@ -5,9 +5,8 @@ namespace Apparat.Vocabulary;
     "{part} were|was|are|is {compared} {share} of {whole} [{days}]",
     Example = "the secretaries appointed were at most half of the secretaries in December 1923"
 )]
-public sealed record PartOf(CountId Part, Compared Compared, Quantity Share, CountId Whole, Days? Days = null) : Assertion
+internal sealed record PartOf(CountId Part, Compared Compared, Quantity Share, CountId Whole, Days? Days = null) : Assertion
 {
-    /// <inheritdoc/>
     protected override Judgement Look(DatedRecord record)
     {
         var pairs = (

@@ -5,9 +5,8 @@ namespace Apparat.Vocabulary;
     "{person} took|takes|take|became|becomes|become|entered|enters|enter {office} [{days}]",
     Example = "Anna took Chair in April 1922"
 )]
-public sealed record Took(PersonId Person, OrganId Office, Days? Days = null) : Assertion
+internal sealed record Took(PersonId Person, OrganId Office, Days? Days = null) : Assertion
 {
-    /// <inheritdoc/>
     public override bool Implies(Assertion other) =>
         other switch
         {
@@ -18,7 +17,6 @@ public sealed record Took(PersonId Person, OrganId Office, Days? Days = null) : 
             _ => false,
         };
 
-    /// <inheritdoc/>
     protected override Judgement Look(DatedRecord record)
     {
         var his = new Tenancy(record, Person, Office);

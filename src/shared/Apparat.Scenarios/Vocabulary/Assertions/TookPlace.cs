@@ -2,12 +2,10 @@ namespace Apparat.Vocabulary;
 
 /// <summary>An event in the record happened in this time.</summary>
 [Sentence("{event} happened|happens|happen [{days}]", Example = "the founding happened before 1922")]
-public sealed record TookPlace(EventId Event, Days? Days = null) : Assertion
+internal sealed record TookPlace(EventId Event, Days? Days = null) : Assertion
 {
-    /// <inheritdoc/>
     public override bool Implies(Assertion other) => other is TookPlace it && it.Event == Event && FallsInto(Days, it.Days);
 
-    /// <inheritdoc/>
     protected override Judgement Look(DatedRecord record)
     {
         var rows = record.Events.Where(e => e.Event == Event).ToList();

@@ -8,7 +8,7 @@ namespace Apparat.Vocabulary;
     "{subjects} was/were|is/are {act} [{place}] [by {agent}] [{days}]",
     Example = "Anna, Bert were expelled from the party by Board in 1927"
 )]
-public sealed record Underwent(
+internal sealed record Underwent(
     ImmutableArray<SubjectId> Subjects,
     ActId Act,
     SubjectId? Place = null,
@@ -16,7 +16,6 @@ public sealed record Underwent(
     Days? Days = null
 ) : Assertion
 {
-    /// <inheritdoc/>
     public override bool Implies(Assertion other) =>
         other is Underwent act
         && act.Act == Act
@@ -25,7 +24,6 @@ public sealed record Underwent(
         && (act.Agent is null || act.Agent == Agent)
         && FallsInto(Days, act.Days);
 
-    /// <inheritdoc/>
     protected override Judgement Look(DatedRecord record) => Judgement.All(Subjects.Select(s => Of(record, s)));
 
     private Judgement Of(DatedRecord record, SubjectId subject)

@@ -5,12 +5,11 @@ namespace Apparat.Vocabulary;
 /// </summary>
 [Standard]
 [Sentence("betrayal breaks ties", Example = "betrayal breaks ties")]
-public sealed record Betrayal : Bond
+internal sealed record Betrayal : Bond
 {
     /// <summary>Hostility a break leaves behind.</summary>
     public Parameter Resentment { get; init; } = new("betrayal", new Fixed(0.5), "hostility", "hostility a broken tie leaves", "declared");
 
-    /// <inheritdoc/>
     public override void After(in Deed deed, Ties ties)
     {
         switch (deed.Kind)

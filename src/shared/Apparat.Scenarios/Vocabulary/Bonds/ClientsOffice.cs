@@ -5,12 +5,11 @@ namespace Apparat.Vocabulary;
 /// makes people depend on a leader only while the leader holds it in person.
 /// </summary>
 [Sentence("the office of a client serves the patron", Example = "the office of a client serves the patron")]
-public sealed record ClientsOffice : Bond
+internal sealed record ClientsOffice : Bond
 {
     /// <summary>A patron cannot watch every decision, so even a wholly loyal client may keep up to half.</summary>
     public Parameter Share { get; init; } =
         new("client_office", new Uniform(0.5, 1), "share", "how much of a wholly loyal client's powers lies with the patron", "declared");
 
-    /// <inheritdoc/>
     public override double PatronsShareOfOffice(Situation now) => now[Share];
 }

@@ -5,7 +5,7 @@ namespace Apparat.Vocabulary;
 /// </summary>
 [Standard]
 [Sentence("those placed owe their patron", Example = "those placed owe their patron")]
-public sealed record Gratitude : Bond
+internal sealed record Gratitude : Bond
 {
     /// <summary>Loyalty created by an appointment with full credit.</summary>
     public Parameter Created { get; init; } = new("l0", new Beta(6, 3), "tie strength", "loyalty created by an appointment", "rigby1981");
@@ -14,7 +14,6 @@ public sealed record Gratitude : Bond
     public Parameter Kept { get; init; } =
         new("renewal", new Fixed(0.5), "share", "what being kept counts against being placed", "declared");
 
-    /// <inheritdoc/>
     public override void After(in Deed deed, Ties ties)
     {
         if (deed.Kind == DeedKind.Placed)

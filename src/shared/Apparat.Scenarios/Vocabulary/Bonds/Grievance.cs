@@ -3,13 +3,12 @@ namespace Apparat.Vocabulary;
 /// <summary>People who are attacked resent the leaders behind it, whether or not the motion passes.</summary>
 [Standard]
 [Sentence("attacks are resented", Example = "attacks are resented")]
-public sealed record Grievance : Bond
+internal sealed record Grievance : Bond
 {
     /// <summary>Hostility of the target toward the sponsor.</summary>
     public Parameter Resentment { get; init; } =
         new("grievance", new Fixed(0.25), "hostility", "hostility an attack leaves in its target", "declared");
 
-    /// <inheritdoc/>
     public override void After(in Deed deed, Ties ties)
     {
         if (deed.Kind == DeedKind.Attacked)

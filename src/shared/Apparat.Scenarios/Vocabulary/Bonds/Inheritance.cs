@@ -7,7 +7,7 @@ namespace Apparat.Vocabulary;
 /// </summary>
 [Standard]
 [Sentence("the followers of the dead follow the nearest", Example = "the followers of the dead follow the nearest")]
-public sealed record Inheritance : Bond
+internal sealed record Inheritance : Bond
 {
     /// <summary>Share of a tie that finds a new head.</summary>
     public Parameter Share { get; init; } =
@@ -17,7 +17,6 @@ public sealed record Inheritance : Bond
     public Parameter Legacy { get; init; } =
         new("legacy", new Fixed(0.3), "share", "part of a dead faction leader's prestige that passes to the successors", "declared");
 
-    /// <inheritdoc/>
     public override void After(in Deed deed, Ties ties)
     {
         if (deed.Kind is not (DeedKind.Died or DeedKind.Exiled))

@@ -2,7 +2,7 @@ namespace Apparat.Vocabulary;
 
 /// <summary>People become loyal to a leader who could remove them but does not (Harris 2005; Gill 1990).</summary>
 [Sentence("those kept in place grow loyal", Example = "those kept in place grow loyal")]
-public sealed record RenewedTenure : Bond
+internal sealed record RenewedTenure : Bond
 {
     /// <summary>Part of the gap to full loyalty that a month wholly at a head's mercy closes; at 0 none.</summary>
     public Parameter Rate { get; init; } =
@@ -17,7 +17,6 @@ public sealed record RenewedTenure : Bond
             Accrues = Accrual.Share,
         };
 
-    /// <inheritdoc/>
     public override void OverTime(Ties ties)
     {
         if (ties.Now[Rate] is > 0 and var rate)

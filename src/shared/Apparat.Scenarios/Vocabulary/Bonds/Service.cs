@@ -2,7 +2,7 @@ namespace Apparat.Vocabulary;
 
 /// <summary>People in office gain reputation every month, more of it in higher seats.</summary>
 [Sentence("service earns esteem", Example = "service earns esteem")]
-public sealed record Service : Bond
+internal sealed record Service : Bond
 {
     /// <summary>Part of the esteem still to be had that a month in the highest seat earns; at 0 none.</summary>
     public Parameter Rate { get; init; } =
@@ -17,7 +17,6 @@ public sealed record Service : Bond
             Accrues = Accrual.Share,
         };
 
-    /// <inheritdoc/>
     public override void OverTime(Ties ties)
     {
         if (ties.Now[Rate] is > 0 and var rate)

@@ -5,19 +5,16 @@ namespace Apparat.Vocabulary;
 /// strong as the parameter weakest_tie. The record knows no loyalties, so there this is never true.
 /// </summary>
 [Sentence("X or a follower of X sits in {organ}", Example = "X or a follower of X sits in Board")]
-public sealed record FollowerSits(OrganId Organ) : Condition
+internal sealed record FollowerSits(OrganId Organ) : Condition
 {
-    /// <inheritdoc/>
     public override string Say(Charter charter, string who)
     {
-        ArgumentNullException.ThrowIfNull(charter);
         var organ = charter[Organ];
         return organ.IsOffice || organ.Seats == 1
             ? $"{who}, or a follower of theirs, is {organ.NameInText}"
             : $"{who}, or a follower of theirs, has a seat in {organ.NameInText}";
     }
 
-    /// <inheritdoc/>
     public override bool Holds(WorldView now, PersonId x)
     {
         foreach (var holder in now.Holders(Organ))

@@ -6,8 +6,7 @@ namespace Apparat.Vocabulary;
 /// </summary>
 [Sentence("X has appointed at least {least}", Example = "X has appointed at least 4 Directors")]
 [Sentence("X has appointed {least}")]
-public sealed record HasAppointed(Portion Least) : Condition
+internal sealed record HasAppointed(Portion Least) : Condition
 {
-    /// <inheritdoc/>
     public override bool Holds(WorldView now, PersonId x) => now.AppointeesOf(x, Least.Of) >= Least.Quantity.In(now.SizeOf(Least.Of));
 }

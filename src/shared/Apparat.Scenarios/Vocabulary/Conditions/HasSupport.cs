@@ -6,9 +6,8 @@ namespace Apparat.Vocabulary;
 /// </summary>
 [Sentence("X is supported by at least {least}", Example = "X is supported by at least 4 Directors")]
 [Sentence("X is supported by {least}")]
-public sealed record HasSupport(Portion Least) : Condition
+internal sealed record HasSupport(Portion Least) : Condition
 {
-    /// <inheritdoc/>
     public override bool Holds(WorldView now, PersonId x)
     {
         var supporters = 0;

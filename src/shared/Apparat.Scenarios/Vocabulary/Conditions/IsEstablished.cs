@@ -6,19 +6,13 @@ namespace Apparat.Vocabulary;
 /// body). The first day from which this stays true is the month in which the person became established.
 /// </summary>
 [Sentence("X is established in {organ}", Example = "X is established in Council")]
-public sealed record IsEstablished(OrganId Organ) : Condition
+internal sealed record IsEstablished(OrganId Organ) : Condition
 {
-    /// <inheritdoc/>
-    public override string Say(Charter charter, string who)
-    {
-        ArgumentNullException.ThrowIfNull(charter);
-        return $"{who} leads {charter[Organ].NameInText} and can no longer be challenged there";
-    }
+    public override string Say(Charter charter, string who) =>
+        $"{who} leads {charter[Organ].NameInText} and can no longer be challenged there";
 
-    /// <inheritdoc/>
     public override bool AsksExposure => true;
 
-    /// <inheritdoc/>
     public override bool Holds(WorldView now, PersonId x)
     {
         if (!now.IsActive(x) || !now.Sits(x, Organ))

@@ -2,19 +2,12 @@ namespace Apparat.Vocabulary;
 
 /// <summary>A person has a seat in a body, and no other living contender has one.</summary>
 [Sentence("X sits in {organ} and no other living contender does", Example = "X sits in Board and no other living contender does")]
-public sealed record SitsAlone(OrganId Organ) : Condition
+internal sealed record SitsAlone(OrganId Organ) : Condition
 {
-    /// <inheritdoc/>
     public override OrganId? OnRecord => Organ;
 
-    /// <inheritdoc/>
-    public override string Say(Charter charter, string who)
-    {
-        ArgumentNullException.ThrowIfNull(charter);
-        return $"{who} is the last contender left in {charter[Organ].NameInText}";
-    }
+    public override string Say(Charter charter, string who) => $"{who} is the last contender left in {charter[Organ].NameInText}";
 
-    /// <inheritdoc/>
     public override bool Holds(WorldView now, PersonId x)
     {
         if (!now.IsAlive(x) || !now.Sits(x, Organ))

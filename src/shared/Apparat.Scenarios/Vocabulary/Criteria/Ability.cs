@@ -3,9 +3,8 @@ namespace Apparat.Vocabulary;
 /// <summary>Everyone prefers capable people.</summary>
 [Standard]
 [Sentence("everyone prefers the able", Example = "everyone prefers the able")]
-public sealed record Ability : Criterion
+internal sealed record Ability : Criterion
 {
-    /// <inheritdoc/>
     public override void Add(
         Situation now,
         ReadOnlySpan<PersonId> choosers,

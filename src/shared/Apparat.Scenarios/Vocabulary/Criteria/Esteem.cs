@@ -3,15 +3,13 @@ namespace Apparat.Vocabulary;
 /// <summary>Voters prefer people with a good reputation.</summary>
 [Standard]
 [Sentence("voters favour the esteemed", Example = "voters favour the esteemed")]
-public sealed record Esteem : Criterion
+internal sealed record Esteem : Criterion
 {
     /// <summary>Weight of prestige; shared with votes.</summary>
     public Parameter Weight { get; init; } = new Deference().Weight;
 
-    /// <inheritdoc/>
     public override bool ForMakers => false;
 
-    /// <inheritdoc/>
     public override void Add(
         Situation now,
         ReadOnlySpan<PersonId> choosers,

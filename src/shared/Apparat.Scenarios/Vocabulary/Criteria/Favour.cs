@@ -3,16 +3,14 @@ namespace Apparat.Vocabulary;
 /// <summary>People who fill seats prefer candidates they believe to be loyal to them (Shih, Adolph and Liu 2012; Egorov and Sonin 2011).</summary>
 [Standard]
 [Sentence("makers favour their own", Example = "makers favour their own")]
-public sealed record Favour : Criterion
+internal sealed record Favour : Criterion
 {
     /// <summary>Weight of a candidate's tie to the maker.</summary>
     public Parameter Weight { get; init; } =
         new("a_loy", new LogNormal(2, 0.5), "log-odds per tie", "selection for loyalty against competence", "shih2012");
 
-    /// <inheritdoc/>
     public override bool ForElectors => false;
 
-    /// <inheritdoc/>
     public override void Add(
         Situation now,
         ReadOnlySpan<PersonId> choosers,

@@ -3,15 +3,13 @@ namespace Apparat.Vocabulary;
 /// <summary>Voters prefer people they support, and people who support the same faction leaders.</summary>
 [Standard]
 [Sentence("voters favour the clients of those they follow", Example = "voters favour the clients of those they follow")]
-public sealed record FellowClients : Criterion
+internal sealed record FellowClients : Criterion
 {
     /// <summary>Weight of loyalty; shared with votes.</summary>
     public Parameter Weight { get; init; } = new Loyalties().Weight;
 
-    /// <inheritdoc/>
     public override bool ForMakers => false;
 
-    /// <inheritdoc/>
     public override void Add(
         Situation now,
         ReadOnlySpan<PersonId> choosers,

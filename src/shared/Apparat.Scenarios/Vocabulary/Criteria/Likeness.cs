@@ -3,12 +3,11 @@ namespace Apparat.Vocabulary;
 /// <summary>People who fill seats, and voters, prefer candidates with views close to their own.</summary>
 [Standard]
 [Sentence("makers and voters favour the like-minded", Example = "makers and voters favour the like-minded")]
-public sealed record Likeness : Criterion
+internal sealed record Likeness : Criterion
 {
     /// <summary>Weight of policy; shared with votes on policy.</summary>
     public Parameter Weight { get; init; } = new Policies().Weight;
 
-    /// <inheritdoc/>
     public override void Add(
         Situation now,
         ReadOnlySpan<PersonId> choosers,

@@ -6,14 +6,11 @@ namespace Apparat.Vocabulary;
 [Sentence("{organ} has/have {seats} seat/seats", Wording = "{organ} shall have {seats} seats", Example = "Board has 9 seats")]
 [Sentence("{organ} has/have {seats} member/members|Member/Members|Director/Directors|Trustee/Trustees")]
 [Sentence("{organ} consists/consist of {seats} member/members|Member/Members|Director/Directors|Trustee/Trustees|person/persons")]
-public sealed record HasSeats(OrganId Organ, int Seats) : Declaration
+internal sealed record HasSeats(OrganId Organ, int Seats) : Declaration
 {
-    /// <inheritdoc/>
     public override OrganId Organ { get; init; } = Organ;
 
-    /// <inheritdoc/>
     public override string Field(ImmutableArray<Organ> organs) => string.Create(CultureInfo.InvariantCulture, $"seats: {Seats}");
 
-    /// <inheritdoc/>
     public override bool IsDeclared(ImmutableArray<Organ> organs) => organs[Organ.Index].Seats == Seats;
 }

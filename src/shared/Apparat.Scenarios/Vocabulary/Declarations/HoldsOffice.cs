@@ -16,19 +16,16 @@ namespace Apparat.Vocabulary;
 [Sentence("{organ:each} serves/serve [for] [a] [term/terms of] {length} [term/terms]")]
 [Sentence("{organ:each} serves/serve until [the] next {meeting}")]
 [Sentence("the term [of office] of {organ} is|be {length}")]
-public sealed record HoldsOffice(OrganId Organ, Period? Length = null, OrganId? Meeting = null) : Declaration
+internal sealed record HoldsOffice(OrganId Organ, Period? Length = null, OrganId? Meeting = null) : Declaration
 {
-    /// <inheritdoc/>
     public override OrganId Organ { get; init; } = Organ;
 
-    /// <inheritdoc/>
     public override string Field(ImmutableArray<Organ> organs) =>
         Meeting is { } meeting ? $"term: until next {organs[meeting.Index].Name}"
         : Length is (1, var one) ? $"term: 1 {Unit(one)}"
         : Length is (var many, var unit) ? string.Create(CultureInfo.InvariantCulture, $"term: {many} {Unit(unit)}s")
         : "term: at pleasure";
 
-    /// <inheritdoc/>
     public override bool IsDeclared(ImmutableArray<Organ> organs)
     {
         var term = organs[Organ.Index].Term;

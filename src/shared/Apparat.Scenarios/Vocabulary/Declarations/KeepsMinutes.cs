@@ -6,17 +6,13 @@ namespace Apparat.Vocabulary;
     Wording = "{office} shall keep the minutes of {organ}",
     Example = "Secretariat keeps minutes of Board"
 )]
-public sealed record KeepsMinutes(OrganId Office, OrganId Organ) : Declaration
+internal sealed record KeepsMinutes(OrganId Office, OrganId Organ) : Declaration
 {
-    /// <inheritdoc/>
     public override OrganId Organ { get; init; } = Organ;
 
-    /// <inheritdoc/>
     public override string Aside => "not about power";
 
-    /// <inheritdoc/>
     public override string Field(ImmutableArray<Organ> organs) => "";
 
-    /// <inheritdoc/>
     public override bool IsDeclared(ImmutableArray<Organ> organs) => true;
 }

@@ -6,7 +6,7 @@ namespace Apparat.Vocabulary;
 [Sentence("{organ} holds/hold [regular] meetings [at least] {rhythm}")]
 [Sentence("[regular] meetings of {organ} are|be held [at least] {rhythm}")]
 [Sentence("{organ} is|be held {rhythm}")]
-public sealed record MeetsRegularly(OrganId Organ, MeetsRegularly.Often Rhythm) : Declaration
+internal sealed record MeetsRegularly(OrganId Organ, MeetsRegularly.Often Rhythm) : Declaration
 {
     /// <summary>How often.</summary>
     public enum Often
@@ -37,17 +37,13 @@ public sealed record MeetsRegularly(OrganId Organ, MeetsRegularly.Often Rhythm) 
         Yearly,
     }
 
-    /// <inheritdoc/>
     public override OrganId Organ { get; init; } = Organ;
 
-    /// <inheritdoc/>
     public override bool RequiresMeetings => true;
 
-    /// <inheritdoc/>
     public override string Field(ImmutableArray<Organ> organs) =>
         $"meets: {(Rhythm == Often.HalfYearly ? "half-yearly" : Rhythm.ToString().ToLowerInvariant())}";
 
-    /// <inheritdoc/>
     public override bool IsDeclared(ImmutableArray<Organ> organs)
     {
         var meets = organs[Organ.Index].Meets;

@@ -8,12 +8,10 @@ namespace Apparat.Vocabulary;
 )]
 [Sentence("{organ} has/have at least {least} seat/seats|member/members", Wording = "{organ} shall have at least {least} seats")]
 [Sentence("{organ} has/have at most {most} seat/seats|member/members", Wording = "{organ} shall have at most {most} seats")]
-public sealed record SeatRange(OrganId Organ, int? Least = null, int? Most = null) : Declaration
+internal sealed record SeatRange(OrganId Organ, int? Least = null, int? Most = null) : Declaration
 {
-    /// <inheritdoc/>
     public override OrganId Organ { get; init; } = Organ;
 
-    /// <inheritdoc/>
     public override string Field(ImmutableArray<Organ> organs) =>
         (Least, Most) switch
         {
@@ -22,7 +20,6 @@ public sealed record SeatRange(OrganId Organ, int? Least = null, int? Most = nul
             _ => FormattableString.Invariant($"least: {Least}, most: {Most}"),
         };
 
-    /// <inheritdoc/>
     public override bool IsDeclared(ImmutableArray<Organ> organs) =>
         organs[Organ.Index] is var body
         && (Least is null || body.LeastSeats == Least)

@@ -7,7 +7,7 @@ namespace Apparat.Vocabulary;
 /// defeat for those who backed it.
 /// </summary>
 [Sentence("a failed revolt forfeits the seat", Example = "a failed revolt forfeits the seat")]
-public sealed record FailedRevolt : DefeatRule
+internal sealed record FailedRevolt : DefeatRule
 {
     /// <summary>Both rebels of December 1925 lost their seats within seven months, and six of the seven of June 1957 within fifteen.</summary>
     public Parameter Chance { get; init; } =
@@ -19,6 +19,5 @@ public sealed record FailedRevolt : DefeatRule
             "failed-revolts"
         );
 
-    /// <inheritdoc/>
     public override double ChanceOfForfeit(Situation now) => now[Chance];
 }

@@ -6,12 +6,11 @@ namespace Apparat.Vocabulary;
 /// the top body.
 /// </summary>
 [Sentence("the beaten submit", Example = "the beaten submit")]
-public sealed record Submission : DefeatRule
+internal sealed record Submission : DefeatRule
 {
     /// <summary>Three real leaders were quiet for about 4, 15 and 28 months: see docs/model/mechanisms.md.</summary>
     public Parameter Months { get; init; } =
         new("submission", new Uniform(6, 24), "months", "how long a contender lies low after the first loss of a post", "beaten-leaders");
 
-    /// <inheritdoc/>
     public override double MonthsOfSubmission(Situation now) => now[Months];
 }

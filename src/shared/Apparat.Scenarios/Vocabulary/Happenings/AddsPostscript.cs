@@ -5,7 +5,7 @@ namespace Apparat.Vocabulary;
 /// office-holder, the likelier this is.
 /// </summary>
 [Sentence("{author} adds/add a postscript to {document}", Example = "Anna adds a postscript to the Letter")]
-public sealed record AddsPostscript(PersonId Author, DocumentId Document) : Happening
+internal sealed record AddsPostscript(PersonId Author, DocumentId Document) : Happening
 {
     /// <summary>How fast the likelihood rises with the following: 1 - exp(-alarm following). At 0 it is never written.</summary>
     public Parameter Alarm { get; init; } =
@@ -17,10 +17,8 @@ public sealed record AddsPostscript(PersonId Author, DocumentId Document) : Happ
             "weakly informed"
         );
 
-    /// <inheritdoc/>
     public override DocumentId? Completes => Document;
 
-    /// <inheritdoc/>
     public override void Happen(WorldView now, WorldEdit edit)
     {
         if (now.IsAlive(Author))

@@ -2,11 +2,9 @@ namespace Apparat.Vocabulary;
 
 /// <summary>A person goes over to one side of an issue, and is as far from its middle as before. Nobody else moves.</summary>
 [Sentence("the view of {person} on {issue} turns {direction}", Example = "the view of Anna on Market or plan turns up")]
-public sealed record ChangesMind(PersonId Person, IssueId Issue, ShiftDirection Direction) : Happening
+internal sealed record ChangesMind(PersonId Person, IssueId Issue, ShiftDirection Direction) : Happening
 {
-    /// <inheritdoc/>
     public override PersonId Actor => Person;
 
-    /// <inheritdoc/>
     public override void Happen(WorldView now, WorldEdit edit) => edit.TurnView(Person, Issue, Direction == ShiftDirection.Up);
 }

@@ -2,11 +2,9 @@ namespace Apparat.Vocabulary;
 
 /// <summary>From this day a clause no longer applies. Its first replacement applies instead, as if you had removed it yourself.</summary>
 [Sentence("clause {clause} is struck", Example = "clause 5.7 is struck")]
-public sealed record ClauseIsStruck(ClauseId Clause) : Happening
+internal sealed record ClauseIsStruck(ClauseId Clause) : Happening
 {
-    /// <inheritdoc/>
     public override FactKind Kind => FactKind.Recorded;
 
-    /// <inheritdoc/>
     public override void Happen(WorldView now, WorldEdit edit) => edit.Strike(Clause);
 }

@@ -2,14 +2,11 @@ namespace Apparat.Vocabulary;
 
 /// <summary>From this day a clause has a new text: the rules are amended. The old text no longer applies, with all its sentences.</summary>
 [Sentence("clause {clause} reads {rule}", Example = "clause 5.7 reads Members elect Board by majority")]
-public sealed record ClauseReads(ClauseId Clause, Rule Rule) : Happening
+internal sealed record ClauseReads(ClauseId Clause, Rule Rule) : Happening
 {
-    /// <inheritdoc/>
     public override FactKind Kind => FactKind.Recorded;
 
-    /// <inheritdoc/>
     public override IEnumerable<(ClauseId Clause, Rule Rule)> Enacts => [(Clause, Rule)];
 
-    /// <inheritdoc/>
     public override void Happen(WorldView now, WorldEdit edit) => edit.Rule(Clause, Rule);
 }

@@ -6,7 +6,7 @@ namespace Apparat.Vocabulary;
 /// acts only through "betrayal breaks ties".
 /// </summary>
 [Sentence("{office} puts/put {portion} at risk", Example = "Chair puts one third of Council at risk")]
-public sealed record PutsAtRisk(OrganId Office, Portion Portion) : Happening
+internal sealed record PutsAtRisk(OrganId Office, Portion Portion) : Happening
 {
     /// <summary>How much more a loss counts than a gain (Tversky and Kahneman 1992).</summary>
     public Parameter Aversion { get; init; } =
@@ -18,17 +18,14 @@ public sealed record PutsAtRisk(OrganId Office, Portion Portion) : Happening
             "weakly informed"
         );
 
-    /// <inheritdoc/>
     public override FactKind Kind => FactKind.Recorded;
 
     // A bond from another assembly may answer threats too.
-    /// <inheritdoc/>
     public override string? WhyWithoutEffect(Scenario scenario) =>
         scenario.Bonds.Any(bond => bond is Betrayal || bond.GetType().Assembly != typeof(Betrayal).Assembly)
             ? null
             : "Seats at risk cost loyalty only under the behaviour \"betrayal breaks ties\", which this scenario leaves out.";
 
-    /// <inheritdoc/>
     public override void Happen(WorldView now, WorldEdit edit)
     {
         if (now.SizeOf(Portion.Of) is > 0 and var size)

@@ -2,11 +2,9 @@ namespace Apparat.Vocabulary;
 
 /// <summary>The number of seats of a body changes.</summary>
 [Sentence("{organ} has {seats} seats", Example = "Council has 40 seats")]
-public sealed record Resizes(OrganId Organ, int Seats) : Happening, ISizeChange
+internal sealed record Resizes(OrganId Organ, int Seats) : Happening, ISizeChange
 {
-    /// <inheritdoc/>
     public override FactKind Kind => FactKind.Recorded;
 
-    /// <inheritdoc/>
     public override void Happen(WorldView now, WorldEdit edit) => edit.Resize(Organ, Seats);
 }

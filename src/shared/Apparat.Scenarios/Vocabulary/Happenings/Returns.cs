@@ -2,9 +2,8 @@ namespace Apparat.Vocabulary;
 
 /// <summary>A person who was ill can act again.</summary>
 [Sentence("{person} returns", Example = "Anna returns")]
-public sealed record Returns(PersonId Person) : Happening, IStandingChange
+internal sealed record Returns(PersonId Person) : Happening, IStandingChange
 {
-    /// <inheritdoc/>
     public override void Happen(WorldView now, WorldEdit edit)
     {
         if (now.StandingOf(Person) == Standing.Incapacitated)

@@ -7,14 +7,11 @@ namespace Apparat.Vocabulary;
 /// </summary>
 [Sentence("{person} takes a seat in {organ}", Example = "Anna takes a seat in Board")]
 [Sentence("{person} becomes|joins {organ}")]
-public sealed record TakesSeat(PersonId Person, OrganId Organ) : Happening
+internal sealed record TakesSeat(PersonId Person, OrganId Organ) : Happening
 {
-    /// <inheritdoc/>
     public override FactKind Kind => FactKind.Recorded;
 
-    /// <inheritdoc/>
     public override OrganId? Fills => Organ;
 
-    /// <inheritdoc/>
     public override void Happen(WorldView now, WorldEdit edit) => edit.Install(Person, Organ);
 }

@@ -8,14 +8,11 @@ namespace Apparat.Vocabulary;
 )]
 [Sentence("{member:a} [who is] absent from {meetings} [consecutive|successive] meetings [in a row] leaves/leave {body}")]
 [Sentence("{member:a} who misses|miss {meetings} [consecutive|successive] meetings [in a row] leaves/leave {body}")]
-public sealed record AbsenceVacates(OrganId Member, int Meetings, OrganId Body) : Limit
+internal sealed record AbsenceVacates(OrganId Member, int Meetings, OrganId Body) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NobodyAbsent(Body);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("seats are kept"), new("a vote of the body decides")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new AbsenceNorm(Body, Meetings)];
 }

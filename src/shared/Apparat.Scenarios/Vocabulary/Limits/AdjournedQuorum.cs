@@ -7,18 +7,14 @@ namespace Apparat.Vocabulary;
     Example = "when adjourned, Annual Meeting needs whoever is present"
 )]
 [Sentence("when adjourned, {body} needs/need {least}", Wording = "at an adjourned meeting of {body} the quorum shall be {least}")]
-public sealed record AdjournedQuorum(OrganId Body, Portion? Least = null) : Limit
+internal sealed record AdjournedQuorum(OrganId Body, Portion? Least = null) : Limit
 {
-    /// <inheritdoc/>
     public override Rule Among(ImmutableArray<Organ> organs) => this with { Least = Least?.At(Body, organs) };
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoQuorum(Body);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("the ordinary quorum holds"), new("no business is done")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [new QuorumNorm(Body, Least?.Quantity ?? Quantity.WhoeverIsPresent, Least?.Of ?? Body, Adjourned: true)];
 }

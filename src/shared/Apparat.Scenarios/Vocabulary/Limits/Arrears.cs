@@ -9,7 +9,7 @@ namespace Apparat.Vocabulary;
     Wording = "{members} in arrears [for {grace}] shall not vote",
     Example = "Members in arrears for 3 months do not vote"
 )]
-public sealed record Arrears(OrganId Members, Period? Grace = null) : Limit
+internal sealed record Arrears(OrganId Members, Period? Grace = null) : Limit
 {
     /// <summary>How many have lost their vote in this way; at 0 none.</summary>
     public Parameter Behind { get; init; } =
@@ -21,18 +21,14 @@ public sealed record Arrears(OrganId Members, Period? Grace = null) : Limit
             "weakly informed"
         );
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) =>
         now.IsCounted(Members)
             ? null
             : $"in the model, only ordinary members pay dues, and {now.Name(Members)} is not a body of ordinary members";
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => false;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("they vote like the others"), new("they lose their membership")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new ArrearsNorm(Members, Grace, Behind)];
 }

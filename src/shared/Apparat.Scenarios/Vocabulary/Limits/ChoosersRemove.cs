@@ -11,12 +11,10 @@ namespace Apparat.Vocabulary;
     Example = "those who choose Board may remove them by two thirds"
 )]
 [Sentence("whichever|whoever [body] chooses|elects|appoints {targets} may remove them")]
-public sealed record ChoosersRemove(ImmutableArray<OrganId> Targets) : Limit
+internal sealed record ChoosersRemove(ImmutableArray<OrganId> Targets) : Limit
 {
-    /// <inheritdoc/>
     public override IEnumerable<(string Matter, OrganId? About)> Matters => Targets.Select(t => (nameof(Hold.Remove), (OrganId?)t));
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) =>
         from target in bodies.Parts(Targets)
         from chooser in bodies.ChoosersOf(target)
@@ -28,12 +26,9 @@ public sealed record ChoosersRemove(ImmutableArray<OrganId> Targets) : Limit
             Otherwise = Otherwise,
         };
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => "no clause names a body that chooses them";
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => false;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("stays to the end of the term"), new("removed only for cause")];
 }

@@ -8,13 +8,11 @@ namespace Apparat.Vocabulary;
     Example = "clauses 4, 5.7, 12 only by three quarters of all members"
 )]
 [Sentence("clause/clauses {clauses} is/are|be amended only by {majority} [{base}]")]
-public sealed record Entrenches(ImmutableArray<ClauseId> Clauses, Threshold.Kind Majority, Threshold.Of Base = Threshold.Of.OfThoseVoting)
+internal sealed record Entrenches(ImmutableArray<ClauseId> Clauses, Threshold.Kind Majority, Threshold.Of Base = Threshold.Of.OfThoseVoting)
     : Limit
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("amended like the others"), new("not at all")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new AmendmentNorm(

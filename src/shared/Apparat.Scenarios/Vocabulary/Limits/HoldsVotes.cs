@@ -8,17 +8,13 @@ namespace Apparat.Vocabulary;
     Example = "Secretariat holds 30% of the votes of Board"
 )]
 [Sentence("{holder} holds/hold {part} of the votes in {body}")]
-public sealed record HoldsVotes(OrganId Holder, Quantity Part, OrganId Body) : Limit
+internal sealed record HoldsVotes(OrganId Holder, Quantity Part, OrganId Body) : Limit
 {
-    /// <inheritdoc/>
     public override IEnumerable<(string Matter, OrganId? About)> Matters => [($"votes held by {Holder.Index}", Body)];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("the votes are dispersed"), new("one member one vote")];
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => false;
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new HoldingNorm(Holder, Body, Part)];
 }

@@ -10,18 +10,14 @@ namespace Apparat.Vocabulary;
     Wording = "{body} may decide in writing without a meeting",
     Example = "Board decides in writing by unanimity"
 )]
-public sealed record InWriting(OrganId Body) : Limit
+internal sealed record InWriting(OrganId Body) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoExtraMeetings(Body);
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => false;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("only at meetings"), new("in writing if nobody asks for a meeting")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new WrittenConsentNorm(

@@ -9,14 +9,11 @@ namespace Apparat.Vocabulary;
     Wording = "nobody shall raise {issue} before {day}",
     Example = "nobody raises Market or plan before 2022-06-01"
 )]
-public sealed record IssueOpens(IssueId Issue, DateOnly Day) : Limit
+internal sealed record IssueOpens(IssueId Issue, DateOnly Day) : Limit
 {
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => false;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("it can be raised at any time"), new("it is raised when news comes")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new IssueOpening(Issue, Day)];
 }

@@ -7,11 +7,9 @@ namespace Apparat.Vocabulary;
     Wording = "every person who joins {members:plain} shall pay {amount}",
     Example = "joining Members costs 20"
 )]
-public sealed record JoiningFee(OrganId Members, int Amount) : Limit
+internal sealed record JoiningFee(OrganId Members, int Amount) : Limit
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("nobody pays to join"), new("a fee of ten times as much")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new FeeNorm(Members, Amount)];
 }

@@ -9,17 +9,13 @@ namespace Apparat.Vocabulary;
     Wording = "{office} shall leave {title} to a client",
     Example = "Secretary leaves Chair to a client"
 )]
-public sealed record LeavesTitle(OrganId Office, OrganId Title) : Limit
+internal sealed record LeavesTitle(OrganId Office, OrganId Title) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoSeats(Office) ?? now.NoSeats(Title);
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => false;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("one person may hold both"), new("the title stays with its holder")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new TitleForClient(Office, Title)];
 }

@@ -6,17 +6,13 @@ namespace Apparat.Vocabulary;
     Wording = "those who leave {body} shall also leave {posts}",
     Example = "those who leave Board also leave Council"
 )]
-public sealed record LostTogether(OrganId Body, ImmutableArray<OrganId> Posts) : Limit
+internal sealed record LostTogether(OrganId Body, ImmutableArray<OrganId> Posts) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoSeats([Body]) ?? now.NoSeats(Posts);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Posts = bodies.Parts(Posts) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("the posts are kept"), new("stays to the end of the term")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new DependentPosts(Body, Posts)];
 }

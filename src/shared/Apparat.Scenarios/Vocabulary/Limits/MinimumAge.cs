@@ -6,21 +6,16 @@ namespace Apparat.Vocabulary;
     Wording = "{organs:each} shall be at least {years} years of age",
     Example = "each Director is at least 18 years old"
 )]
-public sealed record MinimumAge(ImmutableArray<OrganId> Organs, int Years) : Limit
+internal sealed record MinimumAge(ImmutableArray<OrganId> Organs, int Years) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoSeats(Organs) ?? now.NoBirthdays;
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Organs = bodies.Parts(Organs) }];
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => Organs.Contains(organ);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("no age limit"), new("any adult")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [.. Organs.Select(o => new MinimumAgeNorm(o, Years)), new Qualification(Organs, MayTake) { BindsTheUnnamed = false }];
 

@@ -10,21 +10,16 @@ namespace Apparat.Vocabulary;
     Example = "Chair must have held Treasurer"
 )]
 [Sentence("only those who have sat in {other} shall be eligible as {organs}")]
-public sealed record MustHaveHeld(ImmutableArray<OrganId> Organs, OrganId Other) : Limit
+internal sealed record MustHaveHeld(ImmutableArray<OrganId> Organs, OrganId Other) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.MembersAnyway(Other);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Organs = bodies.Parts(Organs) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("anyone may be chosen"), new("lot among those who have")];
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => Organs.Contains(organ);
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             .. Organs.Select(o => new EligibilityNorm(o, Other, Eligibility.MustHaveHeld)),

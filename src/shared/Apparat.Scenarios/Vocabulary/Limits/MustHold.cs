@@ -8,18 +8,14 @@ namespace Apparat.Vocabulary;
 )]
 [Sentence("{organs:each} must be {other:a}")]
 [Sentence("only those who sit in {other} shall be eligible as {organs}")]
-public sealed record MustHold(ImmutableArray<OrganId> Organs, OrganId Other) : Limit
+internal sealed record MustHold(ImmutableArray<OrganId> Organs, OrganId Other) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.MembersAnyway(Other);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Organs = bodies.Parts(Organs) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("anyone may be chosen"), new("lot among its holders")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [.. Organs.Select(o => new EligibilityNorm(o, Other, Eligibility.MustHold)), new Qualification(Organs, MayTake, MayKeep: MayTake)];
 

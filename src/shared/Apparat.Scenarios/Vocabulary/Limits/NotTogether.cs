@@ -9,12 +9,10 @@ namespace Apparat.Vocabulary;
     Example = "Auditors may not be held together with Council"
 )]
 [Sentence("{first:each} may not hold {second}")]
-public sealed record NotTogether(OrganId First, OrganId Second) : Limit
+internal sealed record NotTogether(OrganId First, OrganId Second) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.MembersAnyway(First, Second);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) =>
         from first in bodies.Parts(First)
         from second in bodies.Parts(Second)
@@ -24,13 +22,10 @@ public sealed record NotTogether(OrganId First, OrganId Second) : Limit
             Second = second,
         };
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("both may be held"), new("the earlier seat falls vacant")];
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => organ == First || organ == Second;
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new EligibilityNorm(First, Second, Eligibility.MayNotHold),

@@ -6,17 +6,13 @@ namespace Apparat.Vocabulary;
     Wording = "members of {body} shall not vote on their own case",
     Example = "members of Board do not vote on their own case"
 )]
-public sealed record OwnCase(OrganId Body) : Limit
+internal sealed record OwnCase(OrganId Body) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoMotions(Body);
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => false;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("they vote like the others"), new("another body decides")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new RecusalNorm(Body, OnEveryMotion: true)];
 }

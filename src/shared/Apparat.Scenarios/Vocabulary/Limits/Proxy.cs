@@ -11,23 +11,20 @@ namespace Apparat.Vocabulary;
     Example = "Members vote by proxy, at most 3 each"
 )]
 [Sentence("{members} appoints/appoint a|any proxy")]
-public sealed record Proxy(OrganId Members) : Limit
+internal sealed record Proxy(OrganId Members) : Limit
 {
     /// <summary>How many of those absent leave a proxy; at 0 none.</summary>
     public Parameter Given { get; init; } =
         new("proxies", new Beta(2, 3), "share of those absent", "part of those who stay away who leave a proxy", "weakly informed");
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) =>
         now.IsCounted(Members)
             ? now.NobodyAbsent(Members)
             : $"in the model, only ordinary members give proxies, and {now.Name(Members)} is not a body of ordinary members";
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("in person only"), new("one proxy each", new Proxy(Members) { Given = Given, Tails = [new EachAtMost(1)] })];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [new ProxyNorm(Members, TailOf<EachAtMost>()?.Count, TailOf<AsDirected>() is not null), new ProxyVoting(Members, TermsOf)];
 

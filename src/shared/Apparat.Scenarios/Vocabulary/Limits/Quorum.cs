@@ -8,14 +8,11 @@ namespace Apparat.Vocabulary;
 )]
 [Sentence("the quorum of|for [meetings of] {body} is|be {least}")]
 [Sentence("{least} constitutes/constitute|forms/form|are|is|be a quorum of|for {body}")]
-public sealed record Quorum(OrganId Body, Portion Least) : Limit
+internal sealed record Quorum(OrganId Body, Portion Least) : Limit
 {
-    /// <inheritdoc/>
     public override Rule Among(ImmutableArray<Organ> organs) => this with { Least = Least.At(Body, organs) };
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("any number"), new("a majority of its members")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new QuorumNorm(Body, Least.Quantity, Least.Of, Adjourned: false)];
 }

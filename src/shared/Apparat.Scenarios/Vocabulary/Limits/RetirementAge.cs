@@ -9,22 +9,17 @@ namespace Apparat.Vocabulary;
     Wording = "{organs:each} shall retire at the age of {years}",
     Example = "each Director retires at the age of 75"
 )]
-public sealed record RetirementAge(ImmutableArray<OrganId> Organs, int Years) : Limit
+internal sealed record RetirementAge(ImmutableArray<OrganId> Organs, int Years) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) =>
         now.NoSeats(Organs) ?? (Organs.Any(o => now.Charter[o].AgeAtEntry is not null) ? null : now.NoBirthdays);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Organs = bodies.Parts(Organs) }];
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => Organs.Contains(organ);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("no age limit"), new("stays to the end of the term")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [.. Organs.Select(o => new RetirementAgeNorm(o, Years)), new Qualification(Organs, MayTake) { BindsTheUnnamed = false }];
 

@@ -11,18 +11,14 @@ namespace Apparat.Vocabulary;
 )]
 [Sentence("at each {meeting} [,] {portion} retires/retire")]
 [Sentence("{portion} is/are|be elected at each {meeting}")]
-public sealed record Retires(Portion Portion, OrganId Meeting) : Limit
+internal sealed record Retires(Portion Portion, OrganId Meeting) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoSeats(Portion.Of);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) =>
         Portion.Quantity.IsShare ? bodies.Parts(Portion.Of).Select(p => this with { Portion = Portion with { Of = p } }) : [this];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("all retire at the end of the term"), new("one half retires each time")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new RotationNorm(Portion, Meeting) { Order = TailOf<InOrder>() }];
 }

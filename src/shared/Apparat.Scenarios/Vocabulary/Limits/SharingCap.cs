@@ -8,11 +8,9 @@ namespace Apparat.Vocabulary;
     Wording = "not more than {most} shall share {attribute:a}",
     Example = "at most 40% of Board shares an employer, fewest votes gives way"
 )]
-public sealed record SharingCap(Portion Most, AttributeId Attribute) : Limit
+internal sealed record SharingCap(Portion Most, AttributeId Attribute) : Limit
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("no cap"), new("at most one half")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new SharingNorm(Most.Of, Most.Quantity, Attribute)];
 }

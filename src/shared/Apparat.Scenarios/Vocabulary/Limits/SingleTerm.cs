@@ -10,21 +10,16 @@ namespace Apparat.Vocabulary;
     Example = "each Director leaves after 12 years"
 )]
 [Sentence("{organs} serves/serve a single term of {length}")]
-public sealed record SingleTerm(ImmutableArray<OrganId> Organs, Period Length) : Limit
+internal sealed record SingleTerm(ImmutableArray<OrganId> Organs, Period Length) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoSeats(Organs);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Organs = bodies.Parts(Organs) }];
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => Organs.Contains(organ);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("no limit"), new("the term can be renewed")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             .. Organs.Select(o => new SingleTermNorm(o, Length)),

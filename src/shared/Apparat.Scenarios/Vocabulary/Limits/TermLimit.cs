@@ -8,21 +8,16 @@ namespace Apparat.Vocabulary;
     Example = "each Director serves at most 2 consecutive terms, then waits 1 year"
 )]
 [Sentence("no {organ} serves/serve [for] more than {terms} {how}")]
-public sealed record TermLimit(OrganId Organ, int Terms, TermLimit.Counted How) : Limit
+internal sealed record TermLimit(OrganId Organ, int Terms, TermLimit.Counted How) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoTerms(Organ);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => bodies.Parts(Organ).Select(p => this with { Organ = p });
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("no limit"), new("one term")];
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => organ == Organ;
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new TermLimitNorm(Organ, Terms, How == Counted.TermsInAll, TailOf<Wait>()?.Length),

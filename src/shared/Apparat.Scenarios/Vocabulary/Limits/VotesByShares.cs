@@ -7,11 +7,9 @@ namespace Apparat.Vocabulary;
     Wording = "{members} shall have one vote for each share held",
     Example = "Shareholders vote by shares"
 )]
-public sealed record VotesByShares(OrganId Members) : Limit
+internal sealed record VotesByShares(OrganId Members) : Limit
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("one member one vote"), new("no holder above a tenth")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new SharesNorm(Members)];
 }

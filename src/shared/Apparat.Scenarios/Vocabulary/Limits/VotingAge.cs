@@ -7,14 +7,11 @@ namespace Apparat.Vocabulary;
     Wording = "{members} may vote from the age of {years}",
     Example = "Members vote from the age of 16"
 )]
-public sealed record VotingAge(OrganId Members, int Years) : Limit
+internal sealed record VotingAge(OrganId Members, int Years) : Limit
 {
-    /// <inheritdoc/>
     public override IEnumerable<(string Matter, OrganId? About)> Matters => [(nameof(VotingAge), Members)];
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => false;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("members of any age vote"), new("only adults vote")];
 }

@@ -9,15 +9,12 @@ namespace Apparat.Vocabulary;
     Wording = "{members} may vote after having been members for {wait}",
     Example = "Members of at least 90 days vote"
 )]
-public sealed record WaitingPeriod(OrganId Members, Period Wait) : Limit
+internal sealed record WaitingPeriod(OrganId Members, Period Wait) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NobodyJoins(Members);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("anyone joins and votes at once"), new("a year", new WaitingPeriod(Members, new Period(1, TimeUnit.Years)))];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new WaitingNorm(Members, Wait), new VotingWait(Members, Wait)];
 }

@@ -6,20 +6,16 @@ namespace Apparat.Vocabulary;
     Wording = "{members} shall attend {body} without a vote",
     Example = "Substitutes sit in Council without a vote"
 )]
-public sealed record WithoutVote(OrganId Members, OrganId Body) : Limit
+internal sealed record WithoutVote(OrganId Members, OrganId Body) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) =>
         now.Charter[Body].Joins.Contains(Members)
             ? null
             : $"{now.Name(Members)} is not part of {now.Name(Body)}, so it has no vote there anyway";
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("they have no seat at all"), new("they vote like the others")];
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => false;
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new NoVote(Members)];
 }

@@ -6,22 +6,17 @@ namespace Apparat.Vocabulary;
     Wording = "{organs} shall have been members for {years} years",
     Example = "Branch Secretaries need 5 years of standing"
 )]
-public sealed record YearsOfStanding(ImmutableArray<OrganId> Organs, int Years) : Limit
+internal sealed record YearsOfStanding(ImmutableArray<OrganId> Organs, int Years) : Limit
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) =>
         now.Scenario.Cast.People.Any(p => p.Joined is not null) ? null : "the scenario does not say when anybody joined";
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Organs = bodies.Parts(Organs) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("no standing is needed"), new("one year is enough")];
 
-    /// <inheritdoc/>
     public override bool Concerns(OrganId organ) => Organs.Contains(organ);
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             .. Organs.Select(o => new StandingNorm(o, Years)),

@@ -2,30 +2,22 @@ namespace Apparat.Vocabulary;
 
 /// <summary>The part of a body's seats still held by the same people as on the first day. It is the same for every contender.</summary>
 [Sentence("continuity of {organ}", Example = "continuity of Council")]
-public sealed record ContinuityOf(OrganId Organ) : Measure
+internal sealed record ContinuityOf(OrganId Organ) : Measure
 {
-    /// <inheritdoc/>
     public override string Name => About.Length == 0 ? "continuity" : $"continuity_of_{About}";
 
-    /// <inheritdoc/>
     public override string Unit => "share of seats";
 
-    /// <inheritdoc/>
     public override (double Low, double High) Range => (0, 1);
 
-    /// <inheritdoc/>
     public override string Meaning => "part of the seats held by those who have sat there since the first day";
 
-    /// <inheritdoc/>
     public override string Source => "recorded-continuity";
 
-    /// <inheritdoc/>
     public override OrganId? OnRecord => Organ;
 
-    /// <inheritdoc/>
     public override bool IsOfNobody => true;
 
-    /// <inheritdoc/>
     public override double Value(WorldView now, PersonId x)
     {
         var holders = now.Holders(Organ);

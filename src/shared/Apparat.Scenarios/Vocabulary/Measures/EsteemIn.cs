@@ -2,24 +2,18 @@ namespace Apparat.Vocabulary;
 
 /// <summary>The contender's average reputation among the members of a body, after what they have heard and suspect.</summary>
 [Sentence("esteem of each contender in {organ}", Example = "esteem of each contender in Council")]
-public sealed record EsteemIn(OrganId Organ) : Measure
+internal sealed record EsteemIn(OrganId Organ) : Measure
 {
-    /// <inheritdoc/>
     public override string Name => About.Length == 0 ? "esteem_in" : $"esteem_in_{About}";
 
-    /// <inheritdoc/>
     public override string Unit => "share";
 
-    /// <inheritdoc/>
     public override (double Low, double High) Range => (0, 1);
 
-    /// <inheritdoc/>
     public override string Meaning => "the contender's average reputation among the members";
 
-    /// <inheritdoc/>
     public override string Source => "declared";
 
-    /// <inheritdoc/>
     public override double Value(WorldView now, PersonId x)
     {
         var sum = 0.0;

@@ -5,24 +5,18 @@ namespace Apparat.Vocabulary;
 /// parameter weakest_tie. Delegates are those of the last meeting; before the first, the part is 0.
 /// </summary>
 [Sentence("patronage of each contender in {organ}", Example = "patronage of each contender in Council")]
-public sealed record Patronage(OrganId Organ) : Measure
+internal sealed record Patronage(OrganId Organ) : Measure
 {
-    /// <inheritdoc/>
     public override string Name => About.Length == 0 ? "patronage" : $"patronage_in_{About}";
 
-    /// <inheritdoc/>
     public override string Unit => "share of members";
 
-    /// <inheritdoc/>
     public override (double Low, double High) Range => (0, 1);
 
-    /// <inheritdoc/>
     public override string Meaning => "part of the members who support the contender";
 
-    /// <inheritdoc/>
     public override string Source => "rigby1981";
 
-    /// <inheritdoc/>
     public override double Value(WorldView now, PersonId x)
     {
         Span<double> value = [0];
@@ -30,7 +24,6 @@ public sealed record Patronage(OrganId Organ) : Measure
         return value[0];
     }
 
-    /// <inheritdoc/>
     public override void Values(WorldView now, ReadOnlySpan<PersonId> contenders, Span<double> into)
     {
         into.Clear();

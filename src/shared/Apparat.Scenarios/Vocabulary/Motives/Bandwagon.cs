@@ -3,19 +3,16 @@ namespace Apparat.Vocabulary;
 /// <summary>In an open vote, people who have not taken a side join the one they expect to be larger (Kuran 1995).</summary>
 [Standard]
 [Sentence("voters join the winning side", Example = "voters join the winning side")]
-public sealed record Bandwagon : Motive
+internal sealed record Bandwagon : Motive
 {
     /// <summary>Pull of a unanimous side.</summary>
     public Parameter Weight { get; init; } =
         new("b_band", new LogNormal(3, 0.4), "log-odds", "pull of a unanimous side in an open vote", "weakly informed");
 
-    /// <inheritdoc/>
     public override bool NeedsForecast => true;
 
-    /// <inheritdoc/>
     public override bool RisesWithForecast(Situation now) => now[Weight] >= 0;
 
-    /// <inheritdoc/>
     public override void Add(Situation now, in Move move, ReadOnlySpan<PersonId> voters, Span<double> utility)
     {
         if (!move.By.Open || move.By.InWriting || (now.Standing(1).IsEmpty && now.Standing(-1).IsEmpty))
@@ -29,6 +26,5 @@ public sealed record Bandwagon : Motive
         }
     }
 
-    /// <inheritdoc/>
     public override Phrase Reason(Situation now, int voter, int side) => $"the wish to be on the side that looked stronger";
 }

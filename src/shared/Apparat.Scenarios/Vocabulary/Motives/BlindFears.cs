@@ -5,7 +5,7 @@ namespace Apparat.Vocabulary;
 /// it is winning.
 /// </summary>
 [Sentence("voters fear both sides without foresight", Example = "voters fear both sides without foresight")]
-public sealed record BlindFears : Motive
+internal sealed record BlindFears : Motive
 {
     /// <summary>Weight of sanctions, shared with <see cref="Fears"/>.</summary>
     public Parameter Weight { get; init; } = new Fears().Weight;
@@ -13,7 +13,6 @@ public sealed record BlindFears : Motive
     /// <summary>Severity of sanctions, shared with <see cref="Fears"/>.</summary>
     public Parameter Severity { get; init; } = new Pace().Sanction;
 
-    /// <inheritdoc/>
     public override void Add(Situation now, in Move move, ReadOnlySpan<PersonId> voters, Span<double> utility)
     {
         if (!move.By.Open)
@@ -23,6 +22,5 @@ public sealed record BlindFears : Motive
         Fears.AddReach(now, now.Standing(-1), -half, utility);
     }
 
-    /// <inheritdoc/>
     public override Phrase Reason(Situation now, int voter, int side) => Fears.OfWhom(now, voter, side);
 }

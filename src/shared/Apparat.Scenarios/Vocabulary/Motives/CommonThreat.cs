@@ -5,12 +5,11 @@ namespace Apparat.Vocabulary;
 /// </summary>
 [Standard]
 [Sentence("voters weigh the common threat", Example = "voters weigh the common threat")]
-public sealed record CommonThreat : Motive
+internal sealed record CommonThreat : Motive
 {
     /// <summary>Sensitivity to threat; shared with the alliance rule.</summary>
     public Parameter Sensitivity { get; init; } = Threats.Sensitivity;
 
-    /// <inheritdoc/>
     public override void Add(Situation now, in Move move, ReadOnlySpan<PersonId> voters, Span<double> utility)
     {
         foreach (var (target, change) in now.Stakes)
@@ -26,6 +25,5 @@ public sealed record CommonThreat : Motive
         }
     }
 
-    /// <inheritdoc/>
     public override Phrase Reason(Situation now, int voter, int side) => $"the wish to stop a common rival";
 }

@@ -3,7 +3,7 @@ namespace Apparat.Vocabulary;
 /// <summary>Voters prefer the side whose leader has the better reputation. The number of people on a side counts a little.</summary>
 [Standard]
 [Sentence("voters weigh prestige", Example = "voters weigh prestige")]
-public sealed record Deference : Motive
+internal sealed record Deference : Motive
 {
     // ln(1 + n) for as many heads as there can be.
     private static readonly double[] Logs = [.. Enumerable.Range(0, 33).Select(n => StableMath.Log(1 + n))];
@@ -22,7 +22,6 @@ public sealed record Deference : Motive
             "declared"
         );
 
-    /// <inheritdoc/>
     public override void Add(Situation now, in Move move, ReadOnlySpan<PersonId> voters, Span<double> utility)
     {
         var pro = now.Standing(1);
@@ -52,6 +51,5 @@ public sealed record Deference : Motive
         Lanes.AddScaled(utility, weight, best, more);
     }
 
-    /// <inheritdoc/>
     public override Phrase Reason(Situation now, int voter, int side) => $"the reputation of the leaders on that side";
 }

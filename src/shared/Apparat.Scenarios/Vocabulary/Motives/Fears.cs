@@ -6,7 +6,7 @@ namespace Apparat.Vocabulary;
 /// </summary>
 [Standard]
 [Sentence("voters weigh their fears", Example = "voters weigh their fears")]
-public sealed record Fears : Motive
+internal sealed record Fears : Motive
 {
     /// <summary>Weight of sanctions.</summary>
     public Parameter Weight { get; init; } =
@@ -15,13 +15,10 @@ public sealed record Fears : Motive
     /// <summary>Severity of sanctions.</summary>
     public Parameter Severity { get; init; } = new Pace().Sanction;
 
-    /// <inheritdoc/>
     public override bool NeedsForecast => true;
 
-    /// <inheritdoc/>
     public override bool RisesWithForecast(Situation now) => now[Weight] * now[Severity] >= 0;
 
-    /// <inheritdoc/>
     public override void Add(Situation now, in Move move, ReadOnlySpan<PersonId> voters, Span<double> utility)
     {
         if (!move.By.Open)
@@ -49,7 +46,6 @@ public sealed record Fears : Motive
             Lanes.AddRise(utility, weight, now.Dependences(head), longest);
     }
 
-    /// <inheritdoc/>
     public override Phrase Reason(Situation now, int voter, int side) => OfWhom(now, voter, side);
 
     internal static Phrase OfWhom(Situation now, int voter, int side)

@@ -5,7 +5,7 @@ namespace Apparat.Vocabulary;
 /// most powerful one.
 /// </summary>
 [Sentence("voters fear all who can reach them together", Example = "voters fear all who can reach them together")]
-public sealed record JointFears : Motive
+internal sealed record JointFears : Motive
 {
     /// <summary>Weight of sanctions, shared with <see cref="Fears"/>.</summary>
     public Parameter Weight { get; init; } = new Fears().Weight;
@@ -13,13 +13,10 @@ public sealed record JointFears : Motive
     /// <summary>Severity of sanctions, shared with <see cref="Fears"/>.</summary>
     public Parameter Severity { get; init; } = new Pace().Sanction;
 
-    /// <inheritdoc/>
     public override bool NeedsForecast => true;
 
-    /// <inheritdoc/>
     public override bool RisesWithForecast(Situation now) => now[Weight] * now[Severity] >= 0;
 
-    /// <inheritdoc/>
     public override void Add(Situation now, in Move move, ReadOnlySpan<PersonId> voters, Span<double> utility)
     {
         if (!move.By.Open)
@@ -44,6 +41,5 @@ public sealed record JointFears : Motive
             utility[i] += weight * (1 - spared[i]);
     }
 
-    /// <inheritdoc/>
     public override Phrase Reason(Situation now, int voter, int side) => Fears.OfWhom(now, voter, side);
 }

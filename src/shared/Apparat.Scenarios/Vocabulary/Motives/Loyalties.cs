@@ -5,13 +5,12 @@ namespace Apparat.Vocabulary;
 /// </summary>
 [Standard]
 [Sentence("voters weigh their loyalties", Example = "voters weigh their loyalties")]
-public sealed record Loyalties : Motive
+internal sealed record Loyalties : Motive
 {
     /// <summary>Weight of loyalty.</summary>
     public Parameter Weight { get; init; } =
         new("b_loy", new LogNormal(7, 0.25), "log-odds per tie and rank", "weight of loyalty", "rigby1981");
 
-    /// <inheritdoc/>
     public override void Add(Situation now, in Move move, ReadOnlySpan<PersonId> voters, Span<double> utility)
     {
         var weight = now[Weight];
@@ -19,7 +18,6 @@ public sealed record Loyalties : Motive
             Lanes.AddScaled(utility, weight * change, now.Leanings(head));
     }
 
-    /// <inheritdoc/>
     public override Phrase Reason(Situation now, int voter, int side)
     {
         var (head, _) = now.Stakes.ToArray().MaxBy(stake => side * stake.Change * now.Leanings(stake.Head)[voter]);

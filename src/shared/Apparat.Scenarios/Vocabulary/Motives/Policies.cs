@@ -5,7 +5,7 @@ namespace Apparat.Vocabulary;
 /// </summary>
 [Standard]
 [Sentence("voters weigh policy", Example = "voters weigh policy")]
-public sealed record Policies : Motive
+internal sealed record Policies : Motive
 {
     private const double Range = 2;
 
@@ -13,7 +13,6 @@ public sealed record Policies : Motive
     public Parameter Weight { get; init; } =
         new("b_pol", new LogNormal(1, 0.5), "log-odds per policy range", "weight of policy", "roll-call-studies");
 
-    /// <inheritdoc/>
     public override void Add(Situation now, in Move move, ReadOnlySpan<PersonId> voters, Span<double> utility)
     {
         if (move.Kind != MoveKind.Policy)
@@ -28,6 +27,5 @@ public sealed record Policies : Motive
         }
     }
 
-    /// <inheritdoc/>
     public override Phrase Reason(Situation now, int voter, int side) => $"their own view of the policy";
 }

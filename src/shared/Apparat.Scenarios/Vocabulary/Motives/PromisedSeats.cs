@@ -2,7 +2,7 @@ namespace Apparat.Vocabulary;
 
 /// <summary>People who propose a motion promise seats in return for votes. Voters consider how far they trust the promise.</summary>
 [Sentence("voters weigh the seats promised to them", Example = "voters weigh the seats promised to them")]
-public sealed record PromisedSeats : Motive
+internal sealed record PromisedSeats : Motive
 {
     /// <summary>Weight of one's own career, shared with <see cref="Careers"/>.</summary>
     public Parameter Weight { get; init; } = new Careers().Weight;
@@ -23,10 +23,8 @@ public sealed record PromisedSeats : Motive
     public Parameter Resentment { get; init; } =
         new("broken_promise", new Fixed(0.5), "hostility", "hostility a broken promise leaves", "declared");
 
-    /// <inheritdoc/>
     public override Bargain? Bargain(Situation now) => new Bargain(now[Until], now[Horizon], now[Honesty], now[Resentment]);
 
-    /// <inheritdoc/>
     public override void Add(Situation now, in Move move, ReadOnlySpan<PersonId> voters, Span<double> utility)
     {
         var promised = now.Promised;
@@ -39,6 +37,5 @@ public sealed record PromisedSeats : Motive
         }
     }
 
-    /// <inheritdoc/>
     public override Phrase Reason(Situation now, int voter, int side) => $"the promise of a seat";
 }

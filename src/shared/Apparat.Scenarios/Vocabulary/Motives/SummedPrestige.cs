@@ -4,12 +4,11 @@ namespace Apparat.Vocabulary;
 /// An alternative to <see cref="Deference"/>: a side has the reputation of all its leaders together. Results depend on which of the two you use.
 /// </summary>
 [Sentence("voters weigh prestige summed over a side", Example = "voters weigh prestige summed over a side")]
-public sealed record SummedPrestige : Motive
+internal sealed record SummedPrestige : Motive
 {
     /// <summary>Weight of prestige, shared with <see cref="Deference"/>.</summary>
     public Parameter Weight { get; init; } = new Deference().Weight;
 
-    /// <inheritdoc/>
     public override void Add(Situation now, in Move move, ReadOnlySpan<PersonId> voters, Span<double> utility)
     {
         var weight = now[Weight];
@@ -25,6 +24,5 @@ public sealed record SummedPrestige : Motive
             utility[i] += weight * esteem[i];
     }
 
-    /// <inheritdoc/>
     public override Phrase Reason(Situation now, int voter, int side) => $"the reputation of the leaders on that side";
 }

@@ -5,25 +5,20 @@ namespace Apparat.Vocabulary;
     "share of {body} on {day} who sat in {origin} on {earlier}",
     Example = "share of Board on 2022-06-30 who sat in Council on 2020-01-01"
 )]
-public sealed record ShareDrawnFrom(OrganId Body, DateOnly Day, OrganId Origin, DateOnly Earlier) : Observation
+internal sealed record ShareDrawnFrom(OrganId Body, DateOnly Day, OrganId Origin, DateOnly Earlier) : Observation
 {
-    /// <inheritdoc/>
     public override ObservedAs Kind => ObservedAs.Share;
 
-    /// <inheritdoc/>
     public override IEnumerable<OrganId> Bodies => [Body, Origin];
 
-    /// <inheritdoc/>
     public override (DateOnly From, DateOnly To)? Period => (Earlier, Day);
 
-    /// <inheritdoc/>
     public override double Read(Course course)
     {
         var members = course.Members(Body, Day).ToHashSet();
         return (double)course.Members(Origin, Earlier).Count(members.Contains) / Math.Max(1, members.Count);
     }
 
-    /// <inheritdoc/>
     public override string Say(Scenario scenario) =>
         $"the share of {The(scenario, Body)} of {InWords(Day)} who sat in {The(scenario, Origin)} on {InWords(Earlier)}";
 }

@@ -5,25 +5,20 @@ namespace Apparat.Vocabulary;
     "{person} bargains/bargain over {issue} with capability {capability} and salience {salience}",
     Example = "Anna bargains over Market or plan with capability 20% and salience 90%"
 )]
-public sealed record BargainsOver(PersonId Person, IssueId Issue, Ratio Capability, Ratio Salience) : Participation
+internal sealed record BargainsOver(PersonId Person, IssueId Issue, Ratio Capability, Ratio Salience) : Participation
 {
     // Everyone takes a side between every two others, so a round costs the cube of their number.
     private const int MostParties = 100;
 
-    /// <inheritdoc/>
     public override string Forum(Scenario scenario) => $"bargaining over {scenario.Issues[Issue.Index].Name}";
 
-    /// <inheritdoc/>
     public override IEnumerable<PersonId> People() => [Person];
 
-    /// <inheritdoc/>
     public override bool Replaces(Word other) => base.Replaces(other) && ((BargainsOver)other).Issue == Issue;
 
-    /// <inheritdoc/>
     public override Discussion Open(Scenario scenario, IReadOnlyList<Participation> sentences) =>
         new ExpectedUtilityBargaining(Issue, [.. sentences.Cast<BargainsOver>()]);
 
-    /// <inheritdoc/>
     public override IEnumerable<(string What, string Repair)> Faults(Scenario scenario, IReadOnlyList<Participation> sentences) =>
         sentences.Count <= MostParties
             ? []

@@ -2,7 +2,7 @@ namespace Apparat.Vocabulary;
 
 /// <summary>People listen only to others with similar views, and move towards their average (Hegselmann and Krause 2002).</summary>
 [Sentence("positions move to those near them", Example = "positions move to those near them")]
-public sealed record BoundedConfidence : OpinionRule
+internal sealed record BoundedConfidence : OpinionRule
 {
     private const int Most = 1024;
 
@@ -23,7 +23,6 @@ public sealed record BoundedConfidence : OpinionRule
             Accrues = Accrual.Share,
         };
 
-    /// <inheritdoc/>
     public override void Drift(
         Situation now,
         ReadOnlySpan<PersonId> people,

@@ -2,7 +2,7 @@ namespace Apparat.Vocabulary;
 
 /// <summary>People move towards the views of respected people, but stay close to where they began (Friedkin and Johnsen 1999).</summary>
 [Sentence("positions give way to those of the esteemed", Example = "positions give way to those of the esteemed")]
-public sealed record GivingWay : OpinionRule
+internal sealed record GivingWay : OpinionRule
 {
     private const int Most = 1024;
 
@@ -10,7 +10,6 @@ public sealed record GivingWay : OpinionRule
     public Parameter Susceptibility { get; init; } =
         new("susceptibility", new Beta(2, 6), "share", "how far positions give way to those of the esteemed", "weakly informed");
 
-    /// <inheritdoc/>
     public override void Drift(
         Situation now,
         ReadOnlySpan<PersonId> people,

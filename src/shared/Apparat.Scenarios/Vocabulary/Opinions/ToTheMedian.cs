@@ -2,7 +2,7 @@ namespace Apparat.Vocabulary;
 
 /// <summary>Contenders move towards the position of the median voter, wherever they began (Downs 1957; Black 1958).</summary>
 [Sentence("contenders move to the median", Example = "contenders move to the median")]
-public sealed record ToTheMedian : OpinionRule
+internal sealed record ToTheMedian : OpinionRule
 {
     /// <summary>Part of the way gone in a month; at 0 contenders stay.</summary>
     public Parameter Speed { get; init; } =
@@ -17,7 +17,6 @@ public sealed record ToTheMedian : OpinionRule
             Accrues = Accrual.Share,
         };
 
-    /// <inheritdoc/>
     public override void Drift(
         Situation now,
         ReadOnlySpan<PersonId> people,

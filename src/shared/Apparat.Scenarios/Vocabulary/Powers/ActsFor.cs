@@ -8,15 +8,12 @@ namespace Apparat.Vocabulary;
     Wording = "{body} shall exercise the powers of {principal} between its meetings",
     Example = "Executive acts for Board between meetings until Board confirms"
 )]
-public sealed record ActsFor(OrganId Body, OrganId Principal) : Power
+internal sealed record ActsFor(OrganId Body, OrganId Principal) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("nobody acts between meetings"), new("only what cannot wait")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new Influence(Body, Principal, Hold.Review, Share, Decides: false),

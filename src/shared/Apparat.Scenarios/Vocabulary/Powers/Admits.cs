@@ -10,7 +10,7 @@ namespace Apparat.Vocabulary;
     Wording = "{body} shall admit {members:plain}",
     Example = "Board admits Members by majority"
 )]
-public sealed record Admits(OrganId Body, OrganId Members) : Power
+internal sealed record Admits(OrganId Body, OrganId Members) : Power
 {
     internal static readonly Parameter Asking = new(
         "applying",
@@ -36,17 +36,13 @@ public sealed record Admits(OrganId Body, OrganId Members) : Power
             "weakly informed"
         );
 
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.IsCounted(Members) ? null : now.NobodyJoins(Members);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("anyone joins", new AdmitsAnyone(Body, Members) { Applying = Applying }), new("nobody is admitted")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new Influence(Body, Members, Hold.Shape, Share, Decides: true),
@@ -73,18 +69,15 @@ public sealed record Admits(OrganId Body, OrganId Members) : Power
 }
 
 /// <summary>Anyone who asks is a member. Only ever a reference.</summary>
-public sealed record AdmitsAnyone(OrganId Body, OrganId Members) : Power
+internal sealed record AdmitsAnyone(OrganId Body, OrganId Members) : Power
 {
     /// <summary>How many ask to join.</summary>
     public Parameter Applying { get; init; } = Admits.Asking;
 
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("nobody is admitted"), new("a body decides who is")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new RegularItem(), new RoutineWork(Work)];
 
     private void Work(Routine routine) => routine.Join(Members, routine.Now[Applying]);

@@ -19,15 +19,12 @@ namespace Apparat.Vocabulary;
     Example = "Annual Meeting amends these by-laws by two thirds, at 2 successive meetings"
 )]
 [Sentence("these|the|this by-laws|bylaws|charter|constitution|statutes|rules|articles are|is|be amended by {body}")]
-public sealed record Amends(OrganId Body) : Power
+internal sealed record Amends(OrganId Body) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("cannot amend"), new("one meeting, by simple majority")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new AmendmentNorm(

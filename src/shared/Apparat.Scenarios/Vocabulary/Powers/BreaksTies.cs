@@ -8,18 +8,14 @@ namespace Apparat.Vocabulary;
     Example = "Chair breaks ties in Board, besides voting"
 )]
 [Sentence("{office} has|have a|the casting vote in {body}")]
-public sealed record BreaksTies(OrganId Office, OrganId Body) : Power
+internal sealed record BreaksTies(OrganId Office, OrganId Body) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Office;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoMotions(Body);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("a tie fails"), new("ties by lot")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [new CastingVoteNorm(Office, Body, TailOf<BesidesVoting>() is not null, TailOf<BesidesVoting>())];
 }

@@ -12,21 +12,17 @@ namespace Apparat.Vocabulary;
 )]
 [Sentence("{caller} convenes/convene|calls/call [a] special|extraordinary meeting/meetings of {meetings}")]
 [Sentence("[a] special|extraordinary meeting/meetings of {meetings} is/are|be called|convened by {caller}")]
-public sealed record CallsSpecialMeetings(OrganId Caller, ImmutableArray<OrganId> Meetings) : Power
+internal sealed record CallsSpecialMeetings(OrganId Caller, ImmutableArray<OrganId> Meetings) : Power
 {
     /// <summary>How often a contender who would gain by a meeting asks for one; at 0 never.</summary>
     public Parameter Readiness { get; init; } = Petition.Petitioning;
 
-    /// <inheritdoc/>
     public override OrganId Holder => Caller;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoExtraMeetings(Meetings);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("meets by the calendar"), new("a third of its members may call it")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             .. Meetings.Select(m => new Influence(Caller, m, Hold.Shape, Share, Decides: false)),

@@ -7,7 +7,7 @@ namespace Apparat.Vocabulary;
     Wording = "{body} may censure {targets}",
     Example = "Council censures Council"
 )]
-public sealed record Censures(OrganId Body, ImmutableArray<OrganId> Targets) : Power
+internal sealed record Censures(OrganId Body, ImmutableArray<OrganId> Targets) : Power
 {
     private const double Standing = 0.25;
 
@@ -15,13 +15,10 @@ public sealed record Censures(OrganId Body, ImmutableArray<OrganId> Targets) : P
     public Parameter Loss { get; init; } =
         new("censure", new Fixed(0.1), "share of esteem", "part of their reputation that censured people lose", "declared");
 
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("sanction not available"), new("reproved in private")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new MotionRight(Propose, Wording, CarryOut), new IdleWhen(HasNothingToDo)];
 
     private bool HasNothingToDo(Situation now) => now[Loss] <= 0;

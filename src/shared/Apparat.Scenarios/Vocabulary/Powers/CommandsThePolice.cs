@@ -6,7 +6,7 @@ namespace Apparat.Vocabulary;
 /// who have not recanted.
 /// </summary>
 [Sentence("{body} commands/command the police", Wording = "{body} shall command the police", Example = "Council commands the police")]
-public sealed record CommandsThePolice(OrganId Body) : Power
+internal sealed record CommandsThePolice(OrganId Body) : Power
 {
     /// <summary>Half of them are gone after six months to three years. The middle of that range is about twice the usual pace of the press.</summary>
     public Parameter Drift { get; init; } =
@@ -22,13 +22,10 @@ public sealed record CommandsThePolice(OrganId Body) : Power
             Accrues = Accrual.Share,
         };
 
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("the police stay out of politics"), new("the police answer to the courts")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new PolicePower(Body, Drift, Exile)];
 }

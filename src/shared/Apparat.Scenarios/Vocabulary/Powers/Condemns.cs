@@ -10,7 +10,7 @@ namespace Apparat.Vocabulary;
     Wording = "{body} may condemn departures from the common line",
     Example = "Council condemns deviations"
 )]
-public sealed record Condemns(OrganId Body) : Power
+internal sealed record Condemns(OrganId Body) : Power
 {
     /// <summary>Part of their esteem that someone a whole policy range from the line would lose; at 0 nobody is condemned.</summary>
     public Parameter Loss { get; init; } =
@@ -32,16 +32,12 @@ public sealed record Condemns(OrganId Body) : Power
             "weakly informed"
         );
 
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoIssues;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("there is no common line"), new("deviations are answered in print")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new MotionRight(Propose, Wording, CarryOut), new IdleWhen(HasNothingToDo)];
 
     private bool HasNothingToDo(Situation now) => now[Loss] <= 0;

@@ -7,18 +7,14 @@ namespace Apparat.Vocabulary;
     Wording = "{targets} shall be confirmed by {body}",
     Example = "Council confirms Branch Secretaries"
 )]
-public sealed record Confirms(OrganId Body, ImmutableArray<OrganId> Targets) : Power
+internal sealed record Confirms(OrganId Body, ImmutableArray<OrganId> Targets) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Targets = bodies.Parts(Targets) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("no confirmation is needed"), new("the whole membership confirms")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             .. Targets.Select(t => new Influence(Body, t, Hold.Confirm, Share, Decides: false)),

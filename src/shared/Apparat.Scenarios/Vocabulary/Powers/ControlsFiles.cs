@@ -6,21 +6,16 @@ namespace Apparat.Vocabulary;
     Wording = "{office} shall keep the personnel files of {targets}",
     Example = "Secretariat controls the files of Branch Secretaries"
 )]
-public sealed record ControlsFiles(OrganId Office, ImmutableArray<OrganId> Targets) : Power
+internal sealed record ControlsFiles(OrganId Office, ImmutableArray<OrganId> Targets) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Office;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NobodyActs(Office) ?? now.NoSayIn(Office, Targets);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Targets = bodies.Parts(Targets) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("nobody holds them"), new("all choosers read them")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [.. Targets.Select(t => new Influence(Office, t, Hold.Papers, Share, Decides: false))];
 }

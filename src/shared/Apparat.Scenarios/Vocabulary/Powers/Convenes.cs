@@ -12,7 +12,7 @@ namespace Apparat.Vocabulary;
 )]
 [Sentence("{office} convenes/convene|calls/call [the] meetings of {targets}")]
 [Sentence("[a|the] meeting/meetings of {targets} is/are|be called|convened by {office}")]
-public sealed record Convenes(OrganId Office, ImmutableArray<OrganId> Targets) : Power
+internal sealed record Convenes(OrganId Office, ImmutableArray<OrganId> Targets) : Power
 {
     /// <summary>Readiness to put off a meeting for a month, if nobody follows the convener; at 0 all meetings are held when due.</summary>
     public Parameter Delay { get; init; } =
@@ -31,20 +31,16 @@ public sealed record Convenes(OrganId Office, ImmutableArray<OrganId> Targets) :
     public Parameter Longest { get; init; } =
         new("longest_delay", new Fixed(12), "months", "the longest a meeting can be put off", "declared");
 
-    /// <inheritdoc/>
     public override OrganId Holder => Office;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) =>
         TailOf<InDefault>() is null
             ? now.NobodyActs(Office)
             : "in the model, a meeting that is due always takes place eventually, even if nobody else calls it";
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("meets by the statute's calendar"), new("a third of its members may call it")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             .. Targets.Select(t => new Influence(Office, t, Hold.Shape, Share, Decides: false)),

@@ -7,18 +7,14 @@ namespace Apparat.Vocabulary;
     Wording = "{office} shall count the votes cast for {target}",
     Example = "Returning Officer counts the votes for Board"
 )]
-public sealed record CountsTheVotes(OrganId Office, OrganId Target) : Power
+internal sealed record CountsTheVotes(OrganId Office, OrganId Target) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Office;
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => bodies.Parts(Target).Select(p => this with { Target = p });
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("counted before all"), new("tellers drawn by lot")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [new Influence(Office, Target, Hold.Papers, Share, Decides: false), new CountNorm(Office, Target)];
 }

@@ -8,14 +8,11 @@ namespace Apparat.Vocabulary;
     Wording = "{body} shall decide on {matter}",
     Example = "Members decide on \"the sale of land\" by three quarters, with a quorum of 20"
 )]
-public sealed record DecidesOn(OrganId Body, Quotation Matter) : Power
+internal sealed record DecidesOn(OrganId Body, Quotation Matter) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override IEnumerable<(string Matter, OrganId? About)> Matters => [($"{nameof(DecidesOn)} {Matter}", null)];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("decided like any other matter"), new("nobody may decide it")];
 }

@@ -9,7 +9,7 @@ namespace Apparat.Vocabulary;
     Wording = "{body} shall decide questions of policy [on {issue}]",
     Example = "Board decides policy"
 )]
-public sealed record DecidesPolicy(OrganId Body, IssueId? Issue = null) : Power
+internal sealed record DecidesPolicy(OrganId Body, IssueId? Issue = null) : Power
 {
     // A hundredth of the range: nobody moves what nobody could tell from what is.
     private const double Least = 0.02;
@@ -18,16 +18,12 @@ public sealed record DecidesPolicy(OrganId Body, IssueId? Issue = null) : Power
     public Parameter Step { get; init; } =
         new("policy_step", new Fixed(0.25), "share of the way", "how far one motion moves policy toward its mover's position", "declared");
 
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoIssues;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("policy stays as it is"), new("policy is set elsewhere")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new MotionRight(Propose, Wording, CarryOut) { Topic = new(Issue) }];
 
     private void Propose(Situation now, MoveList moves)

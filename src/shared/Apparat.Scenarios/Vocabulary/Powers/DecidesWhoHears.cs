@@ -7,7 +7,7 @@ namespace Apparat.Vocabulary;
     Wording = "{custodian} shall decide to whom {document} is communicated",
     Example = "Council decides who hears the Letter"
 )]
-public sealed record DecidesWhoHears(OrganId Custodian, DocumentId Document) : Power
+internal sealed record DecidesWhoHears(OrganId Custodian, DocumentId Document) : Power
 {
     /// <summary>Part of its damage that reaches an audience narrower than the widest; 1 where it is read in full.</summary>
     public Parameter Part { get; init; } =
@@ -21,17 +21,14 @@ public sealed record DecidesWhoHears(OrganId Custodian, DocumentId Document) : P
     public Parameter Suspicion { get; init; } =
         new("ups", new Fixed(0), "share of the damage", "what a known but unread document does by being withheld", "declared");
 
-    /// <inheritdoc/>
     public override OrganId Holder => Custodian;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [
             new("the full meeting hears it", new HeardByAll(Custodian, Document)),
             new("it was never written", new NeverWritten(Custodian, Document)),
         ];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new Influence(Custodian, Custodian, Hold.Papers, Share, Decides: true),
@@ -66,26 +63,21 @@ public sealed record DecidesWhoHears(OrganId Custodian, DocumentId Document) : P
 }
 
 /// <summary>The author's wish stands: the widest audience hears the document. Only ever a reference.</summary>
-public sealed record HeardByAll(OrganId Custodian, DocumentId Document) : Power
+internal sealed record HeardByAll(OrganId Custodian, DocumentId Document) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Custodian;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("the full meeting hears it"), new("it was never written")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new DefaultOutcome(ByDefault)];
 
     private void ByDefault(Situation now, WorldEdit edit) => edit.TellAll(Document);
 }
 
 /// <summary>As if the document did not exist: nobody hears it. Only ever a reference.</summary>
-public sealed record NeverWritten(OrganId Custodian, DocumentId Document) : Power
+internal sealed record NeverWritten(OrganId Custodian, DocumentId Document) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Custodian;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("the full meeting hears it"), new("it was never written")];
 }

@@ -8,15 +8,12 @@ namespace Apparat.Vocabulary;
     Wording = "{principal} may delegate its powers to {body}",
     Example = "Board delegates its powers to Executive"
 )]
-public sealed record DelegatesPowers(OrganId Principal, OrganId Body) : Power
+internal sealed record DelegatesPowers(OrganId Principal, OrganId Body) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Principal;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("powers may not be delegated"), new("delegated matter by matter")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new Influence(Body, Principal, Hold.Review, Share, Decides: false),

@@ -23,7 +23,7 @@ namespace Apparat.Vocabulary;
     "{targets:any} is/are|be dismissed|removed [at any time] [with or without cause] by {body} [at any time] [with or without cause]"
 )]
 [Sentence("{body} dismisses/dismiss|removes/remove {targets:any} at any time [with or without cause]")]
-public sealed record Dismisses(OrganId Body, ImmutableArray<OrganId> Targets) : Power
+internal sealed record Dismisses(OrganId Body, ImmutableArray<OrganId> Targets) : Power
 {
     private const double Quarter = 3;
 
@@ -44,19 +44,14 @@ public sealed record Dismisses(OrganId Body, ImmutableArray<OrganId> Targets) : 
     public Parameter Restraint { get; init; } =
         new("restraint", new Fixed(0), "share", "how much patronage slows when the patron has just been challenged", "declared");
 
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoSeats(Targets);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Targets = bodies.Parts(Targets) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("stays to the end of the term"), new("removed only by those who chose")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             .. Targets.Select(t => new Influence(Body, t, Hold.Remove, Share, Decides: true)),

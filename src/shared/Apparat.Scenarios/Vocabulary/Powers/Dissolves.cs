@@ -8,15 +8,12 @@ namespace Apparat.Vocabulary;
     Wording = "{body} may dissolve the organisation",
     Example = "Members dissolve the organisation by three quarters, with a quorum of half"
 )]
-public sealed record Dissolves(OrganId Body) : Power
+internal sealed record Dissolves(OrganId Body) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("only as the law provides"), new("one meeting, by simple majority")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [new DissolutionNorm(Body, By(Body).Majority, TailOf<Successive>()?.Meetings ?? 1, TailOf<Consent>()?.Body)];
 }

@@ -10,7 +10,7 @@ namespace Apparat.Vocabulary;
     Wording = "{body} may increase the number of members of {target}",
     Example = "Congress enlarges Council"
 )]
-public sealed record Enlarges(OrganId Body, OrganId Target) : Power
+internal sealed record Enlarges(OrganId Body, OrganId Target) : Power
 {
     internal static readonly Parameter OneStep = new(
         "enlargement",
@@ -23,23 +23,18 @@ public sealed record Enlarges(OrganId Body, OrganId Target) : Power
     /// <summary>Seats added at a time; at 0 the size stays.</summary>
     public Parameter Step { get; init; } = OneStep;
 
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override OrganId? Resizes => Target;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) =>
         now.Charter[Target] is var body && body.MostSeats > body.Seats
             ? null
             : $"{body.Name} has no room for more seats than its {body.Seats}: it has no \"most\"";
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("the size stays"), new("new seats are filled by lot", new EnlargesByLot(Body, Target) { Step = Step, Tails = Tails })];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new Influence(Body, Target, Hold.Shape, Share, Decides: true),
@@ -71,18 +66,15 @@ public sealed record Enlarges(OrganId Body, OrganId Target) : Power
 }
 
 /// <summary>The same decision, but new seats go by lot. Only ever a reference.</summary>
-public sealed record EnlargesByLot(OrganId Body, OrganId Target) : Power
+internal sealed record EnlargesByLot(OrganId Body, OrganId Target) : Power
 {
     /// <summary>Seats added at a time.</summary>
     public Parameter Step { get; init; } = Enlarges.OneStep;
 
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("the size stays"), new("new seats are filled as the others are")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new MotionRight(Propose, Wording, CarryOut), new RegularItem()];
 
     private void Propose(Situation now, MoveList moves)

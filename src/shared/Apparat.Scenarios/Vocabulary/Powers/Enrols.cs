@@ -2,7 +2,7 @@ namespace Apparat.Vocabulary;
 
 /// <summary>Takes in new members every month. They tend to follow the faction leader whom the leader of their branch supports.</summary>
 [Sentence("{office} enrols/enrol members", Wording = "{office} shall admit members", Example = "Secretariat enrols members")]
-public sealed record Enrols(OrganId Office) : Power
+internal sealed record Enrols(OrganId Office) : Power
 {
     internal static readonly Parameter Omega = new(
         "omega",
@@ -28,35 +28,28 @@ public sealed record Enrols(OrganId Office) : Power
     /// <summary>Deference of recruits; at 0 they lean as members do.</summary>
     public Parameter Deference { get; init; } = Omega;
 
-    /// <inheritdoc/>
     public override OrganId Holder => Office;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoBranches;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("nobody is enrolled"), new("recruits lean as members do", new EnrolsEvenly(Office) { Growth = Growth })];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new IdleWhen(now => now[Growth] <= 0), new RoutineWork(Work, IsSlow: true)];
 
     private void Work(Routine routine) => routine.Enrol(Office, routine.Now[Growth], routine.Now[Deference]);
 }
 
 /// <summary>The membership grows, and recruits lean as members do. Only ever a reference.</summary>
-public sealed record EnrolsEvenly(OrganId Office) : Power
+internal sealed record EnrolsEvenly(OrganId Office) : Power
 {
     /// <summary>Growth of the membership.</summary>
     public Parameter Growth { get; init; } = new Enrols(default).Growth;
 
-    /// <inheritdoc/>
     public override OrganId Holder => Office;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("nobody is enrolled"), new("members join at their own wish")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new RoutineWork(Work, IsSlow: true)];
 
     private void Work(Routine routine) => routine.Enrol(Office, routine.Now[Growth], 0);

@@ -7,18 +7,14 @@ namespace Apparat.Vocabulary;
     Wording = "{body} may banish those expelled",
     Example = "Council exiles the expelled"
 )]
-public sealed record Exiles(OrganId Body) : Power
+internal sealed record Exiles(OrganId Body) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NobodyExpelled;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("sanction not available"), new("the expelled may come back")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new MotionRight(Propose, Wording, CarryOut), new IdleWhen(now => !AnyExpelled(now))];
 
     private void Propose(Situation now, MoveList moves)

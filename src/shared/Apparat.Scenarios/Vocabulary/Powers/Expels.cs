@@ -8,18 +8,14 @@ namespace Apparat.Vocabulary;
     Example = "Joint Meeting expels Council by two thirds"
 )]
 [Sentence("{targets} is/are|be expelled by {body}")]
-public sealed record Expels(OrganId Body, ImmutableArray<OrganId> Targets) : Power
+internal sealed record Expels(OrganId Body, ImmutableArray<OrganId> Targets) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Targets = bodies.Parts(Targets) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("sanction not available"), new("expelled only by those who chose")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [.. Targets.Select(t => new Influence(Body, t, Hold.Expel, Share, Decides: true)), new MotionRight(Propose, Wording, CarryOut)];
 

@@ -2,7 +2,7 @@ namespace Apparat.Vocabulary;
 
 /// <summary>The weaker side gains nothing by organising, and its leaders commit a second offence when they lose a vote together.</summary>
 [Sentence("{body} forbids/forbid factions", Wording = "{body} shall not tolerate factions", Example = "Congress forbids factions")]
-public sealed record ForbidsFactions(OrganId Body) : Power
+internal sealed record ForbidsFactions(OrganId Body) : Power
 {
     /// <summary>Has no effect: a faction is an offence. Kept for scenarios that set it.</summary>
     public Parameter Weight { get; init; } =
@@ -18,12 +18,9 @@ public sealed record ForbidsFactions(OrganId Body) : Power
             NoEffect = "ban_memory has no effect: offences are not forgotten. You can remove it.",
         };
 
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("factions are free"), new("factions are free before a congress")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new FactionBan()];
 }

@@ -8,15 +8,12 @@ namespace Apparat.Vocabulary;
     Wording = "appeals against decisions of {against} shall be heard by {body}",
     Example = "Appeals Committee hears appeals against Board"
 )]
-public sealed record HearsAppeals(OrganId Body, OrganId Against) : Power
+internal sealed record HearsAppeals(OrganId Body, OrganId Against) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("decisions are final"), new("the members hear appeals")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [new Influence(Body, Against, Hold.Review, Share, Decides: false), new AppealNorm(Body, Against)];
 }

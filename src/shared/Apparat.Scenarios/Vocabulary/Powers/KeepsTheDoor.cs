@@ -6,7 +6,7 @@ namespace Apparat.Vocabulary;
     Wording = "{office} shall be responsible for access to {person}",
     Example = "Secretariat keeps the door of Anna"
 )]
-public sealed record KeepsTheDoor(OrganId Office, PersonId Person) : Power
+internal sealed record KeepsTheDoor(OrganId Office, PersonId Person) : Power
 {
     /// <summary>Part of the loyalty to the person that passes to the gatekeeper in a month; at 0 none.</summary>
     public Parameter Rate { get; init; } =
@@ -21,13 +21,10 @@ public sealed record KeepsTheDoor(OrganId Office, PersonId Person) : Power
             Accrues = Accrual.Share,
         };
 
-    /// <inheritdoc/>
     public override OrganId Holder => Office;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("everyone has access"), new("nobody speaks for that person")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [new DoorKeeping(Person, Rate), new IdleWhen(now => now[Rate] <= 0), new RoutineWork(Work, IsSlow: true)];
 

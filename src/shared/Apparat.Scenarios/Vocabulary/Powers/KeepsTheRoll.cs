@@ -7,15 +7,12 @@ namespace Apparat.Vocabulary;
     Wording = "{office} shall keep the register of {members:plain}",
     Example = "Secretary keeps the roll of Members"
 )]
-public sealed record KeepsTheRoll(OrganId Office, OrganId Members) : Power
+internal sealed record KeepsTheRoll(OrganId Office, OrganId Members) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Office;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("nobody holds it"), new("it is open to all")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [new Influence(Office, Members, Hold.Papers, Share, Decides: false), new RollNorm(Office, Members)];
 }

@@ -8,18 +8,14 @@ namespace Apparat.Vocabulary;
     Wording = "{together} acting together may nominate for {target}",
     Example = "25 Members together nominate for Board, 30 days before Annual Meeting"
 )]
-public sealed record NominateTogether(Portion Together, OrganId Target) : Power
+internal sealed record NominateTogether(Portion Together, OrganId Target) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Together.Of;
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => bodies.Parts(Target).Select(p => this with { Target = p });
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("open nominations"), new("no nominations by members")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new Influence(Together.Of, Target, Hold.List, Share, Decides: false),

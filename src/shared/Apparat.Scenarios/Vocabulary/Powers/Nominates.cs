@@ -11,18 +11,14 @@ namespace Apparat.Vocabulary;
     Example = "Nominating Committee nominates at least 1 for each seat of Board, 60 days before Annual Meeting"
 )]
 [Sentence("{maker} nominates/nominate at least {least} for each seat of {target}")]
-public sealed record Nominates(OrganId Maker, OrganId Target, int Least = 0) : Power
+internal sealed record Nominates(OrganId Maker, OrganId Target, int Least = 0) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Maker;
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => bodies.Parts(Target).Select(p => this with { Target = p });
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("open nominations"), new("lot among those nominated")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new Influence(Maker, Target, Hold.List, Share, Decides: false),

@@ -7,7 +7,7 @@ namespace Apparat.Vocabulary;
     Wording = "{office} may tender a resignation to {body}",
     Example = "Chair offers to resign to Council"
 )]
-public sealed record OffersToResign(OrganId Office, OrganId Body) : Power
+internal sealed record OffersToResign(OrganId Office, OrganId Body) : Power
 {
     /// <summary>How often the holder thinks of it in a month with a meeting; at 0 never.</summary>
     public Parameter Rate { get; init; } =
@@ -35,13 +35,10 @@ public sealed record OffersToResign(OrganId Office, OrganId Body) : Power
     /// <summary>What losing the office so would cost; shared with anyone who takes a side in public.</summary>
     public Parameter Stake { get; init; } = new Pace().Stake;
 
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("no offers are made"), new("an offer is a resignation")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new IdleWhen(now => now[Rate] <= 0), new RoutineWork(Work)];
 
     private void Work(Routine routine) =>

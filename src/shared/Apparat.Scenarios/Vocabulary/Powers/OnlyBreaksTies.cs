@@ -6,17 +6,13 @@ namespace Apparat.Vocabulary;
     Wording = "{office} shall vote in {body} only in the case of an equality of votes",
     Example = "Chair only breaks ties in Board"
 )]
-public sealed record OnlyBreaksTies(OrganId Office, OrganId Body) : Power
+internal sealed record OnlyBreaksTies(OrganId Office, OrganId Body) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Office;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoMotions(Body);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("a tie fails"), new("votes like the others")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new CastingVoteNorm(Office, Body, Votes: false)];
 }

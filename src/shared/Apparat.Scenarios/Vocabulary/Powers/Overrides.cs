@@ -7,18 +7,14 @@ namespace Apparat.Vocabulary;
     Wording = "{body} may override {office}",
     Example = "Council overrides President by two thirds"
 )]
-public sealed record Overrides(OrganId Body, OrganId Office) : Power
+internal sealed record Overrides(OrganId Body, OrganId Office) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoVeto(Office);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("a veto is final"), new("overridden by majority")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [new Influence(Body, Office, Hold.Review, Share, Decides: false), new VetoNorm(Body, Office, Overrides: true, By(Body).Majority)];
 }

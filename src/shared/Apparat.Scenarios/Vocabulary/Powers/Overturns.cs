@@ -10,18 +10,14 @@ namespace Apparat.Vocabulary;
     Wording = "{voters} may overturn any decision of {body}",
     Example = "Members overturn decisions of Board by majority, on petition of 10% of Members"
 )]
-public sealed record Overturns(OrganId Voters, OrganId Body) : Power
+internal sealed record Overturns(OrganId Voters, OrganId Body) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Voters;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoMotions(Body);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("decisions stand"), new("the vote is only advice")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [new Influence(Voters, Body, Hold.Review, Share, Decides: false), new ReferendumNorm(Voters, Body)];
 }

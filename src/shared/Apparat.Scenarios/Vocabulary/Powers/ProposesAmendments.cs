@@ -10,14 +10,11 @@ namespace Apparat.Vocabulary;
 )]
 [Sentence("{body} or {together} proposes/propose amendments", Wording = "amendments may be proposed by {body} or by {together}")]
 [Sentence("{together} proposes/propose amendments", Wording = "amendments may be proposed by {together}")]
-public sealed record ProposesAmendments(OrganId? Body = null, Portion? Together = null) : Power
+internal sealed record ProposesAmendments(OrganId? Body = null, Portion? Together = null) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Body ?? Together?.Of ?? default;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("any member proposes"), new("only the body that decides proposes")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new ProposalNorm(Body, Together)];
 }

@@ -6,7 +6,7 @@ namespace Apparat.Vocabulary;
     Wording = "{office} shall edit what is published for {targets}",
     Example = "Secretariat publishes for Branch Secretaries"
 )]
-public sealed record Publishes(OrganId Office, ImmutableArray<OrganId> Targets) : Power
+internal sealed record Publishes(OrganId Office, ImmutableArray<OrganId> Targets) : Power
 {
     internal static readonly Parameter Eta = new(
         "eta",
@@ -22,21 +22,17 @@ public sealed record Publishes(OrganId Office, ImmutableArray<OrganId> Targets) 
     /// <summary>How fast leanings follow the press; 0 leaves them where they are.</summary>
     public Parameter Rate { get; init; } = Eta;
 
-    /// <inheritdoc/>
     public override OrganId Holder => Office;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) =>
         now.NobodyActs(Office)
         ?? (
             Targets.Any(t => now.Charter[t].LeadsBranches) ? null : $"{now.Name(Targets[0])} leads no branches whose members could read it"
         );
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("equal room for all contenders", new OpenPress(Office, Targets)), new("silence")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             .. Targets.Select(t => new Influence(Office, t, Hold.Press, Share, Decides: false)),
@@ -52,18 +48,15 @@ public sealed record Publishes(OrganId Office, ImmutableArray<OrganId> Targets) 
 }
 
 /// <summary>A press that gives every contender equal room. Only ever a reference.</summary>
-public sealed record OpenPress(OrganId Office, ImmutableArray<OrganId> Targets) : Power
+internal sealed record OpenPress(OrganId Office, ImmutableArray<OrganId> Targets) : Power
 {
     /// <summary>How fast leanings follow the press.</summary>
     public Parameter Rate { get; init; } = Publishes.Eta;
 
-    /// <inheritdoc/>
     public override OrganId Holder => Office;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("silence"), new("one paper a contender")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new RoutineWork(Work, IsSlow: true)];
 
     private void Work(Routine routine)

@@ -9,7 +9,7 @@ namespace Apparat.Vocabulary;
     Wording = "{body} may readmit those expelled who recant",
     Example = "Auditors readmit those who recant"
 )]
-public sealed record Readmits(OrganId Body) : Power
+internal sealed record Readmits(OrganId Body) : Power
 {
     /// <summary>How often someone expelled offers to recant; at 0 never.</summary>
     public Parameter Rate { get; init; } =
@@ -22,16 +22,12 @@ public sealed record Readmits(OrganId Body) : Power
     public Parameter Terms { get; init; } =
         new("terms", new Beta(3, 3), "share", "what someone readmitted gives up of esteem, positions and following", "weakly informed");
 
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NobodyExpelled;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("expulsion is for good"), new("the expelled come back without terms")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new MotionRight(Propose, Wording, CarryOut),

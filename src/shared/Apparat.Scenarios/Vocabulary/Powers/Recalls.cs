@@ -8,21 +8,16 @@ namespace Apparat.Vocabulary;
     Example = "Members vote within 60 days to remove any Director by majority, on petition of 10% of Members"
 )]
 [Sentence("{voters} votes/vote within {within} to remove {targets:any}")]
-public sealed record Recalls(OrganId Voters, ImmutableArray<OrganId> Targets, Period? Within = null) : Power
+internal sealed record Recalls(OrganId Voters, ImmutableArray<OrganId> Targets, Period? Within = null) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Voters;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoSeats(Targets);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Targets = bodies.Parts(Targets) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("no recall"), new("safe until the term ends")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             .. Targets.Select(t => new Influence(Voters, t, Hold.Remove, Share, Decides: true)),

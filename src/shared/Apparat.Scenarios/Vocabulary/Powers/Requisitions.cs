@@ -15,21 +15,17 @@ namespace Apparat.Vocabulary;
 [Sentence(
     "[a] special|extraordinary|general meeting/meetings of {meeting} is/are|be called|held on|upon|at the [written] request|requisition of {who}"
 )]
-public sealed record Requisitions(Portion Who, OrganId Meeting) : Power
+internal sealed record Requisitions(Portion Who, OrganId Meeting) : Power
 {
     /// <summary>How often a contender who would gain by a meeting starts a petition for one; at 0 never.</summary>
     public Parameter Readiness { get; init; } = Petition.Petitioning;
 
-    /// <inheritdoc/>
     public override OrganId Holder => Who.Of;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoExtraMeetings(Meeting);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("meets by the calendar"), new("only those who usually call it")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new Influence(Who.Of, Meeting, Hold.Shape, Share, Decides: false),

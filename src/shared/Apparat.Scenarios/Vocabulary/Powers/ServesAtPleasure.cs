@@ -7,21 +7,16 @@ namespace Apparat.Vocabulary;
     Wording = "{targets} shall hold office at the pleasure of {body}",
     Example = "Chair serves at the pleasure of Council"
 )]
-public sealed record ServesAtPleasure(ImmutableArray<OrganId> Targets, OrganId Body) : Power
+internal sealed record ServesAtPleasure(ImmutableArray<OrganId> Targets, OrganId Body) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoSeats(Targets);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Targets = bodies.Parts(Targets) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("stays to the end of the term"), new("removed only by those who chose")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [.. Targets.Select(t => new Influence(Body, t, Hold.Remove, Share, Decides: true)), new MotionRight(Propose, Wording, CarryOut)];
 

@@ -6,17 +6,13 @@ namespace Apparat.Vocabulary;
     Wording = "{deputy} shall act in the absence of {office}",
     Example = "Executive stands in for Chair"
 )]
-public sealed record StandsIn(OrganId Deputy, OrganId Office) : Power
+internal sealed record StandsIn(OrganId Deputy, OrganId Office) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Deputy;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NobodyActs(Deputy) ?? now.NothingToDo(Office);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("nobody acts until the holder returns"), new("the seat is filled again")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new DeputyFor(Office)];
 }

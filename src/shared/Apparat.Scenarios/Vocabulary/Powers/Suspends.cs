@@ -7,18 +7,14 @@ namespace Apparat.Vocabulary;
     Wording = "{body} may suspend {targets:any}",
     Example = "Board suspends Members by two thirds, for at most 6 months"
 )]
-public sealed record Suspends(OrganId Body, ImmutableArray<OrganId> Targets) : Power
+internal sealed record Suspends(OrganId Body, ImmutableArray<OrganId> Targets) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Body;
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Targets = bodies.Parts(Targets) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("nobody is suspended"), new("suspended only by those who chose")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [.. Targets.Select(t => new Influence(Body, t, Hold.Remove, Share, Decides: true)), new MotionRight(Propose, Wording, CarryOut)];
 

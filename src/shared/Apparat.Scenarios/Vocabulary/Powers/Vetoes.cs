@@ -9,18 +9,14 @@ namespace Apparat.Vocabulary;
     Wording = "{office} may veto any decision of {body}",
     Example = "President vetoes decisions of Council"
 )]
-public sealed record Vetoes(OrganId Office, OrganId Body) : Power
+internal sealed record Vetoes(OrganId Office, OrganId Body) : Power
 {
-    /// <inheritdoc/>
     public override OrganId Holder => Office;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NobodyActs(Office) ?? now.NoMotions(Body);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("decisions stand"), new("a veto that two thirds override")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new Influence(Office, Body, Hold.Review, Share, Decides: false),

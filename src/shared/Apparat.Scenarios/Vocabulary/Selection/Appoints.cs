@@ -23,22 +23,17 @@ namespace Apparat.Vocabulary;
     Example = "Secretariat appoints Branch Secretaries"
 )]
 [Sentence("{targets} is/are|be appointed by {maker}")]
-public sealed record Appoints(OrganId Maker, ImmutableArray<OrganId> Targets) : SelectionRule
+internal sealed record Appoints(OrganId Maker, ImmutableArray<OrganId> Targets) : SelectionRule
 {
-    /// <inheritdoc/>
     public override ImmutableArray<OrganId> Fills => Targets;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => base.Unplayed(now, head) ?? now.NobodyActs(Maker);
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Targets = bodies.FilledBy(this) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("each unit's own members elect", new BranchElects(Targets)), new("lot among the eligible", new ByLot(Targets))];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [.. Targets.Select(t => new Influence(Maker, t, Hold.Fill, Share, Decides: TailOf<Consent>() is null)), new ChoiceByHead(Maker)];
 }

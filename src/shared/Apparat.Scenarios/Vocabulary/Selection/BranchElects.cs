@@ -6,17 +6,13 @@ namespace Apparat.Vocabulary;
     Wording = "{targets} shall be elected by the members of each branch",
     Example = "each branch elects Branch Secretaries"
 )]
-public sealed record BranchElects(ImmutableArray<OrganId> Targets) : SelectionRule
+internal sealed record BranchElects(ImmutableArray<OrganId> Targets) : SelectionRule
 {
-    /// <inheritdoc/>
     public override bool NeedsBranches => true;
 
-    /// <inheritdoc/>
     public override ImmutableArray<OrganId> Fills => Targets;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("lot among the eligible", new ByLot(Targets)), new("seats stay empty")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new ChoiceByBranch()];
 }

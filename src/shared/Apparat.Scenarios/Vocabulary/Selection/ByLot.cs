@@ -7,17 +7,13 @@ namespace Apparat.Vocabulary;
     Wording = "{targets} shall be drawn by lot",
     Example = "Jury is drawn by lot"
 )]
-public sealed record ByLot(ImmutableArray<OrganId> Targets) : SelectionRule
+internal sealed record ByLot(ImmutableArray<OrganId> Targets) : SelectionRule
 {
-    /// <inheritdoc/>
     public override ImmutableArray<OrganId> Fills => Targets;
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Targets = bodies.FilledBy(this) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("seats stay empty"), new("the same lot")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new ChoiceByLot()];
 }

@@ -21,24 +21,18 @@ namespace Apparat.Vocabulary;
     Wording = "{body} shall fill the seats of {target} by co-option",
     Example = "Board coopts Board by majority"
 )]
-public sealed record Coopts(OrganId Body, OrganId Target) : SelectionRule
+internal sealed record Coopts(OrganId Body, OrganId Target) : SelectionRule
 {
-    /// <inheritdoc/>
     public override ImmutableArray<OrganId> Fills => [Target];
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => bodies.FilledBy(this).Select(p => this with { Target = p });
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("lot among the eligible", new ByLot([Target])), new("seats stay empty")];
 
-    /// <inheritdoc/>
     public override OrganId? Electors => Body;
 
-    /// <inheritdoc/>
     public override bool ConfirmsSitting => TailOf<Slate>() is null;
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new Influence(Body, Target, Hold.Fill, Share, Decides: true),

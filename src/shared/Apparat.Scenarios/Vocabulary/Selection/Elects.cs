@@ -25,24 +25,18 @@ namespace Apparat.Vocabulary;
     Example = "Congress elects Council by plurality, from the slate of Secretariat, in secret"
 )]
 [Sentence("{targets} is/are|be elected|chosen by {voters}")]
-public sealed record Elects(OrganId Voters, ImmutableArray<OrganId> Targets) : SelectionRule
+internal sealed record Elects(OrganId Voters, ImmutableArray<OrganId> Targets) : SelectionRule
 {
-    /// <inheritdoc/>
     public override ImmutableArray<OrganId> Fills => Targets;
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => [this with { Targets = bodies.FilledBy(this) }];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("lot among the eligible", new ByLot(Targets)), new("seats stay empty")];
 
-    /// <inheritdoc/>
     public override OrganId? Electors => Voters;
 
-    /// <inheritdoc/>
     public override bool ConfirmsSitting => TailOf<Slate>() is null;
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             .. Targets.Select(t => new Influence(Voters, t, Hold.Fill, Share, Decides: true)),

@@ -7,20 +7,15 @@ namespace Apparat.Vocabulary;
     Example = "Treasurer sits in Board ex officio"
 )]
 [Sentence("{office} sits/sit in {body}")]
-public sealed record ExOfficio(OrganId Office, OrganId Body) : SelectionRule
+internal sealed record ExOfficio(OrganId Office, OrganId Body) : SelectionRule
 {
-    /// <inheritdoc/>
     public override ImmutableArray<OrganId> Fills => [Body];
 
-    /// <inheritdoc/>
     public override bool OnlyVacancies => true;
 
-    /// <inheritdoc/>
     public override OrganId? ByVirtueOf => Office;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("no such seat"), new("the seat is filled like the others")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() => [new FillingExOfficio(Office)];
 }

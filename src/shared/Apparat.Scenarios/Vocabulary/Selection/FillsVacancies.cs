@@ -22,25 +22,19 @@ namespace Apparat.Vocabulary;
 [Sentence("[any|a|all] [casual] vacancy/vacancies in|on|of {target} is/are|be filled by {body}")]
 [Sentence("{body} fills/fill any [casual] vacancy in|on|of {target}")]
 [Sentence("{body} appoints/appoint a|any person to fill a|any [casual] vacancy in|on|of {target}")]
-public sealed record FillsVacancies(OrganId Body, OrganId Target) : SelectionRule
+internal sealed record FillsVacancies(OrganId Body, OrganId Target) : SelectionRule
 {
-    /// <inheritdoc/>
     public override ImmutableArray<OrganId> Fills => [Target];
 
-    /// <inheritdoc/>
     public override OrganId? Electors => Body;
 
-    /// <inheritdoc/>
     public override bool OnlyVacancies => true;
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => bodies.FilledBy(this).Select(p => this with { Target = p });
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("empty till the next election"), new("lot among the eligible", new ByLot([Target]))];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new Influence(Body, Target, Hold.Fill, Share, Decides: false),

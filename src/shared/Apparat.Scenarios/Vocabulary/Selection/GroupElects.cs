@@ -9,22 +9,17 @@ namespace Apparat.Vocabulary;
     Wording = "{voters} of each {group} shall elect {seats} member/members of {target}",
     Example = "Members of each Region elect 1 seat of Board"
 )]
-public sealed record GroupElects(OrganId Voters, AttributeId Group, int Seats, OrganId Target) : SelectionRule
+internal sealed record GroupElects(OrganId Voters, AttributeId Group, int Seats, OrganId Target) : SelectionRule
 {
-    /// <inheritdoc/>
     public override ImmutableArray<OrganId> Fills => [Target];
 
-    /// <inheritdoc/>
     public override OrganId? Electors => Voters;
 
-    /// <inheritdoc/>
     public override bool ConfirmsSitting => true;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("at-large seats", new Elects(Voters, [Target])), new("lot among the eligible", new ByLot([Target]))];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [
             new Influence(Voters, Target, Hold.Fill, Share, Decides: true),

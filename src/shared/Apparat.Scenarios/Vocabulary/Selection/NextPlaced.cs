@@ -8,18 +8,14 @@ namespace Apparat.Vocabulary;
     Wording = "a vacancy in {target} shall be filled by the candidate next placed at the last election",
     Example = "the next-placed takes a vacant seat of Board"
 )]
-public sealed record NextPlaced(OrganId Target) : SelectionRule
+internal sealed record NextPlaced(OrganId Target) : SelectionRule
 {
-    /// <inheritdoc/>
     public override ImmutableArray<OrganId> Fills => [Target];
 
-    /// <inheritdoc/>
     public override bool OnlyVacancies => true;
 
-    /// <inheritdoc/>
     public override IEnumerable<Rule> SpeltOut(Composition bodies) => bodies.FilledBy(this).Select(p => this with { Target = p });
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("empty till the next election"), new("lot among the eligible", new ByLot([Target]))];
 }

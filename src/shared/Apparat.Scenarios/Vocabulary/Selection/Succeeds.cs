@@ -5,18 +5,14 @@ namespace Apparat.Vocabulary;
 /// vacant. They leave the old office.
 /// </summary>
 [Sentence("{heir} succeeds/succeed {office}", Wording = "{heir} shall succeed {office}", Example = "Deputy succeeds Chair")]
-public sealed record Succeeds(OrganId Heir, OrganId Office) : SelectionRule
+internal sealed record Succeeds(OrganId Heir, OrganId Office) : SelectionRule
 {
-    /// <inheritdoc/>
     public override ImmutableArray<OrganId> Fills => [Office];
 
-    /// <inheritdoc/>
     public override OrganId? InLineFrom => Heir;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("seats stay empty"), new("lot among the eligible", new ByLot([Office]))];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [new SuccessionNorm(Heir, Office), new ChoiceBySeniority(Heir), new SeatGivenUp([Office], (_, _, _) => Heir)];
 }

@@ -6,25 +6,19 @@ namespace Apparat.Vocabulary;
     Wording = "{heir} shall succeed {office} in a vacancy",
     Example = "Deputy succeeds Chair in a vacancy"
 )]
-public sealed record SucceedsInVacancy(OrganId Heir, OrganId Office) : SelectionRule
+internal sealed record SucceedsInVacancy(OrganId Heir, OrganId Office) : SelectionRule
 {
-    /// <inheritdoc/>
     public override ImmutableArray<OrganId> Fills => [Office];
 
-    /// <inheritdoc/>
     public override bool OnlyVacancies => true;
 
-    /// <inheritdoc/>
     public override OrganId? InLineFrom => Heir;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NoSeats(Heir) ?? now.NoSeats(Office);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("empty till the next election"), new("lot among the eligible", new ByLot([Office]))];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> Effects() =>
         [new SuccessionNorm(Heir, Office), new ChoiceBySeniority(Heir), new SeatGivenUp([Office], (_, _, _) => Heir)];
 }

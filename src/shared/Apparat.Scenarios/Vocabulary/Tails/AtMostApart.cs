@@ -2,9 +2,8 @@ namespace Apparat.Vocabulary;
 
 /// <summary>The longest time between two meetings.</summary>
 [Sentence("at most {longest} apart", Wording = "not more than {longest} apart", Example = "at most 15 months apart")]
-public sealed record AtMostApart(Period Longest) : Tail
+internal sealed record AtMostApart(Period Longest) : Tail
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References =>
         [new("any time apart, as the person who calls them likes"), new("a year apart")];
 }

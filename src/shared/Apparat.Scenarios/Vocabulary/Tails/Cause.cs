@@ -7,8 +7,7 @@ namespace Apparat.Vocabulary;
     Wording = "for cause",
     Example = "for cause"
 )]
-public sealed record Cause : Tail
+internal sealed record Cause : Tail
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("at will"), new("for a cause proven to a court")];
 }

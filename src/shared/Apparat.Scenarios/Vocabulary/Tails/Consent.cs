@@ -3,15 +3,12 @@ namespace Apparat.Vocabulary;
 /// <summary>Another body must agree to the person chosen, or to the decision.</summary>
 [Sentence("with the consent of {body}", Wording = "with the consent of {body}", Example = "with the consent of Board")]
 [Sentence("with the approval of {body}")]
-public sealed record Consent(OrganId Body) : Tail
+internal sealed record Consent(OrganId Body) : Tail
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => (head as Dismisses)?.ConsentSkipped(now);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("the choice stands"), new("lot among the eligible")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> EffectsOn(Rule? head) =>
         [
             .. head is SelectionRule selection

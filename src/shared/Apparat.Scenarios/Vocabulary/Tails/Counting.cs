@@ -2,7 +2,7 @@ namespace Apparat.Vocabulary;
 
 /// <summary>The voting system that turns votes into seats, if it is neither a majority nor the most votes.</summary>
 [Sentence("by {rule}", Wording = "by {rule}", Example = "by single transferable vote")]
-public sealed record Counting(Counting.Method Rule) : Tail
+internal sealed record Counting(Counting.Method Rule) : Tail
 {
     /// <summary>The rules by-laws name.</summary>
     public enum Method
@@ -41,9 +41,7 @@ public sealed record Counting(Counting.Method Rule) : Tail
         new RunOffCount(),
     ];
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("a plurality"), new("a majority, with a run-off")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> EffectsOn(Rule? head) => [new BallotCount(Counts[(int)Rule])];
 }

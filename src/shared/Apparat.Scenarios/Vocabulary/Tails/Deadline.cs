@@ -8,8 +8,7 @@ namespace Apparat.Vocabulary;
     Example = "60 days before Annual Meeting"
 )]
 [Sentence("until {days} days before {meeting}")]
-public sealed record Deadline(int Days, OrganId Meeting) : Tail
+internal sealed record Deadline(int Days, OrganId Meeting) : Tail
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("until the meeting itself"), new("thirty days before it")];
 }

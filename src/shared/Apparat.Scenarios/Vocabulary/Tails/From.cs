@@ -6,16 +6,13 @@ namespace Apparat.Vocabulary;
 [Sentence("from among {pool}")]
 [Sentence("from [among] themselves|itself")]
 [Sentence("from [among] its|their [own] members|number|ranks")]
-public sealed record From(OrganId? Pool = null) : Tail
+internal sealed record From(OrganId? Pool = null) : Tail
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("anyone eligible"), new("lot among its members")];
 
-    /// <inheritdoc/>
     /// <remarks>"Themselves" are those who choose; where nobody does, as in a lot, those who sit there.</remarks>
     public override Tail Under(Rule head) => Pool is null ? this with { Pool = Choosing(head) ?? ((SelectionRule)head).Fills[0] } : this;
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> EffectsOn(Rule? head) => Pool is { } pool ? [new CandidatePool(pool)] : [];
 
     private static OrganId? Choosing(Rule head) =>

@@ -7,7 +7,7 @@ namespace Apparat.Vocabulary;
     Wording = "the one with the {loser} giving way",
     Example = "fewest votes gives way"
 )]
-public sealed record GivesWay(GivesWay.Who Loser) : Tail
+internal sealed record GivesWay(GivesWay.Who Loser) : Tail
 {
     /// <summary>The ways to choose.</summary>
     public enum Who
@@ -21,6 +21,5 @@ public sealed record GivesWay(GivesWay.Who Loser) : Tail
         LatestElection,
     }
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("by lot"), new("the latest elected gives way")];
 }

@@ -6,8 +6,7 @@ namespace Apparat.Vocabulary;
     Wording = "if {organ} does not do so within {within}",
     Example = "if Board does not within 30 days"
 )]
-public sealed record InDefault(OrganId Organ, Period Within) : Tail
+internal sealed record InDefault(OrganId Organ, Period Within) : Tail
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("at any time"), new("never")];
 }

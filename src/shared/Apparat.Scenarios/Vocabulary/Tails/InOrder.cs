@@ -2,7 +2,7 @@ namespace Apparat.Vocabulary;
 
 /// <summary>The order in which people leave.</summary>
 [Sentence("{order} first", Wording = "the {order} first", Example = "longest in office first")]
-public sealed record InOrder(InOrder.By Order) : Tail
+internal sealed record InOrder(InOrder.By Order) : Tail
 {
     /// <summary>The orders by-laws name.</summary>
     public enum By
@@ -15,6 +15,5 @@ public sealed record InOrder(InOrder.By Order) : Tail
         FewestVotes,
     }
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("by lot"), new("longest in office first")];
 }

@@ -6,8 +6,7 @@ namespace Apparat.Vocabulary;
     Wording = "a part of a term counting as a term if it exceeds {length}",
     Example = "over 18 months counts"
 )]
-public sealed record PartialTerm(Period Length) : Tail
+internal sealed record PartialTerm(Period Length) : Tail
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("only whole terms count"), new("any part counts")];
 }

@@ -5,7 +5,7 @@ namespace Apparat.Vocabulary;
 /// signatures from people who would vote for it. Nobody else does this, because it would not help them.
 /// </summary>
 [Sentence("on petition of {petitioners}", Wording = "on the petition of {petitioners}", Example = "on petition of 10% of Members")]
-public sealed record Petition(Portion Petitioners) : Tail
+internal sealed record Petition(Portion Petitioners) : Tail
 {
     internal static readonly Parameter Petitioning = new(
         "petitioning",
@@ -21,10 +21,8 @@ public sealed record Petition(Portion Petitioners) : Tail
     /// <summary>How often a contender who would gain by a petition starts one; at 0 never.</summary>
     public Parameter Readiness { get; init; } = Petitioning;
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("at the wish of the body in charge"), new("on petition of one half")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> EffectsOn(Rule? head) =>
         head is Overturns ? [new ReferendumPetitionNorm(Petitioners)]
         : head is Power power ? [new InitiativeNorm(Petitioners, power.Holder, InDefaultOf: null) { Readiness = Readiness }]

@@ -12,7 +12,7 @@ namespace Apparat.Vocabulary;
     Wording = "{if} {words}",
     Example = "if \"the good name of the club is at risk\""
 )]
-public sealed record Proviso(Proviso.Opening If, Quotation Words) : Tail
+internal sealed record Proviso(Proviso.Opening If, Quotation Words) : Tail
 {
     /// <summary>The words with which a condition begins.</summary>
     public enum Opening
@@ -48,10 +48,8 @@ public sealed record Proviso(Proviso.Opening If, Quotation Words) : Tail
         Only,
     }
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("it always applies"), new("a court judges the condition")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> EffectsOn(Rule? head) =>
         [new ConditionNorm($"{(If == Opening.SubjectTo ? "subject to" : If.ToString().ToLowerInvariant())} {Words.Text}")];
 }

@@ -6,12 +6,10 @@ namespace Apparat.Vocabulary;
     Wording = "without the vote of the person concerned",
     Example = "without the vote of the person concerned"
 )]
-public sealed record Recusal : Tail
+internal sealed record Recusal : Tail
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("they vote like the others"), new("another body decides")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> EffectsOn(Rule? head) =>
         head?.Decider is { } body ? [new RecusalNorm(body, OnEveryMotion: false)] : [];
 }

@@ -9,8 +9,7 @@ namespace Apparat.Vocabulary;
     Example = "for the rest of the term"
 )]
 [Sentence("for the unexpired|remaining term")]
-public sealed record RestOfTerm : Tail
+internal sealed record RestOfTerm : Tail
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("until the next election"), new("until removed")];
 }

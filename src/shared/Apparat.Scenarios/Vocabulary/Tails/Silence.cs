@@ -8,7 +8,7 @@ namespace Apparat.Vocabulary;
     Wording = "consent being taken as {answer} if not given within {days} days",
     Example = "refused if silent for 60 days"
 )]
-public sealed record Silence(Silence.Verdict Answer, int Days) : Tail
+internal sealed record Silence(Silence.Verdict Answer, int Days) : Tail
 {
     /// <summary>What silence means.</summary>
     public enum Verdict
@@ -20,16 +20,12 @@ public sealed record Silence(Silence.Verdict Answer, int Days) : Tail
         Refused,
     }
 
-    /// <inheritdoc/>
     public override bool SettlesSilence => true;
 
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) =>
         head is Confirms || head.Tails.Any(t => t.Assent is not null) ? null : "its sentence asks for no consent";
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("undefined"), new("refused")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> EffectsOn(Rule? head) => [new SilenceMeans(Answer == Verdict.Granted, Days)];
 }

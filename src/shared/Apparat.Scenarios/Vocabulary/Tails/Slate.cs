@@ -2,15 +2,12 @@ namespace Apparat.Vocabulary;
 
 /// <summary>Seats are filled from a slate, a list of candidates that someone draws up.</summary>
 [Sentence("from the slate of {maker}", Wording = "from a list presented by {maker}", Example = "from the slate of Secretariat")]
-public sealed record Slate(OrganId Maker) : Tail
+internal sealed record Slate(OrganId Maker) : Tail
 {
-    /// <inheritdoc/>
     public override string? Unplayed(Circumstances now, Rule head) => now.NobodyActs(Maker);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("open nominations"), new("lot among those nominated", new ByLot([]))];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> EffectsOn(Rule? head) =>
         [
             .. head is SelectionRule selection

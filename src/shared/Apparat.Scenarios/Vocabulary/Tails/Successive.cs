@@ -7,8 +7,7 @@ namespace Apparat.Vocabulary;
     Wording = "at {meetings} successive meetings",
     Example = "at 2 successive meetings"
 )]
-public sealed record Successive(int Meetings) : Tail
+internal sealed record Successive(int Meetings) : Tail
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("one meeting is enough"), new("two meetings")];
 }

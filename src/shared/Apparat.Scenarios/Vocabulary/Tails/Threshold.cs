@@ -4,7 +4,7 @@ namespace Apparat.Vocabulary;
 [Sentence("by {majority} [majority|vote] [{base}]", Wording = "by {majority} {base}", Example = "by two thirds of those voting")]
 [Sentence("by at least {least} [{base}]", Wording = "by at least {least} {base}")]
 [Sentence("by more than {above} [{base}]", Wording = "by more than {above} {base}")]
-public sealed record Threshold(
+internal sealed record Threshold(
     Threshold.Kind Majority = Threshold.Kind.Majority,
     Threshold.Of Base = Threshold.Of.OfThoseVoting,
     Ratio? Least = null,
@@ -76,13 +76,10 @@ public sealed record Threshold(
         OfAllSeats,
     }
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("a simple majority of those voting"), new("a plurality")];
 
-    /// <inheritdoc/>
     public override Decision Shape(Decision decision) => decision with { Majority = Asked };
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> EffectsOn(Rule? head) => [new VoteShape(Shape)];
 
     /// <summary>The majority that wins an election; null if most votes do.</summary>

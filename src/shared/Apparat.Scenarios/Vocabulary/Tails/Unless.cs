@@ -6,17 +6,14 @@ namespace Apparat.Vocabulary;
     Wording = "unless {body} objects/object [within {within}]",
     Example = "unless Board objects within 30 days"
 )]
-public sealed record Unless(OrganId Body, Period? Within = null) : Tail
+internal sealed record Unless(OrganId Body, Period? Within = null) : Tail
 {
-    /// <inheritdoc/>
     public override bool SettlesSilence => true;
 
     private Decision By => new(Body, Majority.Simple with { Strict = false }, Open: true);
 
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("nobody may object"), new("the body must consent")];
 
-    /// <inheritdoc/>
     /// <remarks>A body that does not meet in time has not objected; one that meets objects by more than half.</remarks>
     public override IEnumerable<IEffect> EffectsOn(Rule? head) =>
         [

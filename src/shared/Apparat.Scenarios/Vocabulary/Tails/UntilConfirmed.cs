@@ -9,12 +9,10 @@ namespace Apparat.Vocabulary;
     Wording = "until confirmed by {organ} [by {majority}]",
     Example = "until Annual Meeting confirms by majority"
 )]
-public sealed record UntilConfirmed(OrganId Organ, Threshold.Kind? Majority = null) : Tail
+internal sealed record UntilConfirmed(OrganId Organ, Threshold.Kind? Majority = null) : Tail
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("for good"), new("it needs consent beforehand")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> EffectsOn(Rule? head) =>
         [
             .. head is SelectionRule selection

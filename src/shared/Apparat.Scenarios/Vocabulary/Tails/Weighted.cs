@@ -7,8 +7,7 @@ namespace Apparat.Vocabulary;
     Wording = "weighted by {what}",
     Example = "weighted by members"
 )]
-public sealed record Weighted(string What) : Tail
+internal sealed record Weighted(string What) : Tail
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("one member one vote"), new("one share one vote")];
 }

@@ -6,12 +6,10 @@ namespace Apparat.Vocabulary;
     Wording = "while it has fewer than {members} members",
     Example = "while it has fewer than 6 members"
 )]
-public sealed record WhileFewer(int Members) : Tail
+internal sealed record WhileFewer(int Members) : Tail
 {
-    /// <inheritdoc/>
     public override ImmutableArray<Reference> References => [new("every seat can be filled"), new("empty till the next election")];
 
-    /// <inheritdoc/>
     public override IEnumerable<IEffect> EffectsOn(Rule? head) =>
         head is SelectionRule rule ? rule.Fills.Select(o => new TopUpNorm(o, Members)) : [];
 }

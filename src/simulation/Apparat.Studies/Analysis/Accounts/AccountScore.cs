@@ -8,7 +8,7 @@ namespace Apparat.Studies;
 /// The score is the average logarithm over the facts. They are correlated, so it is not a likelihood and a difference is not a Bayes
 /// factor. Only the <see cref="ConfusionMatrix"/> shows how reliable a choice by score is.
 /// </remarks>
-public sealed class AccountScore
+internal sealed class AccountScore
 {
     private const double Added = 0.5;
     private readonly double[][] _counts;
@@ -20,9 +20,6 @@ public sealed class AccountScore
     /// <param name="runs">Which of the runs count, by place.</param>
     public AccountScore(IReadOnlyList<Observable> observables, int[][] kinds, IReadOnlyList<int> runs)
     {
-        ArgumentNullException.ThrowIfNull(observables);
-        ArgumentNullException.ThrowIfNull(kinds);
-        ArgumentNullException.ThrowIfNull(runs);
         _counts = [.. observables.Select(o => Enumerable.Repeat(Added, o.Kinds.Length).ToArray())];
         for (var o = 0; o < _counts.Length; o++)
         {
@@ -39,7 +36,6 @@ public sealed class AccountScore
     /// <param name="kindOf">The history's kind of each observable.</param>
     public double Of(Func<int, int> kindOf)
     {
-        ArgumentNullException.ThrowIfNull(kindOf);
         var sum = 0.0;
         for (var o = 0; o < _counts.Length; o++)
             sum += StableMath.Log(Probability(o, kindOf(o)));
@@ -49,7 +45,6 @@ public sealed class AccountScore
     /// <summary>The same with the error of its counts, as if observables were counted apart.</summary>
     public Estimate Estimate(Func<int, int> kindOf)
     {
-        ArgumentNullException.ThrowIfNull(kindOf);
         if (_counts.Length == 0)
             return Model.Estimate.Undefined(0);
         var variance = 0.0;

@@ -5,20 +5,20 @@ namespace Apparat.Studies;
 /// <param name="Headline">P(main outcome).</param>
 /// <param name="Someone">P(the main outcome holds of somebody).</param>
 /// <param name="Prior">The parameter on which it hangs most; null if none is free.</param>
-public sealed record PriorPredictive(string Name, Estimate Headline, Estimate Someone, PriorPull? Prior);
+internal sealed record PriorPredictive(string Name, Estimate Headline, Estimate Someone, PriorPull? Prior);
 
 /// <summary>
 /// The effect of a parameter on the main outcome: its frequency in runs with a high value minus that in runs with a low one.
 /// </summary>
 /// <param name="Parameter">The parameter.</param>
 /// <param name="Difference">P(main outcome) in the upper half of its draws less that in the lower half.</param>
-public sealed record PriorPull(string Parameter, Estimate Difference);
+internal sealed record PriorPull(string Parameter, Estimate Difference);
 
 /// <summary>The effect of one change of an interpretation, applied alone to the full model.</summary>
 /// <param name="Switch">The switch.</param>
 /// <param name="Change">The main outcome with it, as against the full model without.</param>
 /// <param name="Passport">The exact terms of the comparison.</param>
-public sealed record SwitchEffect(AccountSwitch Switch, Difference Change, Passport Passport);
+internal sealed record SwitchEffect(AccountSwitch Switch, Difference Change, Passport Passport);
 
 /// <summary>An interpretation with its probability of the main outcome and its fit to the record.</summary>
 /// <param name="Account">The account.</param>
@@ -27,7 +27,7 @@ public sealed record SwitchEffect(AccountSwitch Switch, Difference Change, Passp
 /// <param name="Switches">What each of its switches does alone, the strongest first.</param>
 /// <param name="Score">Its score on the record; null without a record.</param>
 /// <param name="Passport">The exact terms of its comparison with the full model.</param>
-public sealed record AccountFit(
+internal sealed record AccountFit(
     Account Account,
     PriorPredictive Predictive,
     Difference Change,
@@ -44,15 +44,13 @@ public sealed record AccountFit(
 /// <param name="Name">What is looked at.</param>
 /// <param name="Recorded">What the record has.</param>
 /// <param name="Probabilities">How likely each account makes that.</param>
-public sealed record ObservedUnder(string Name, string Recorded, ImmutableArray<double> Probabilities);
+internal sealed record ObservedUnder(string Name, string Recorded, ImmutableArray<double> Probabilities);
 
 /// <summary>Historians' interpretations compared: how likely each makes the main outcome, and how well each fits the record.</summary>
-public sealed record AccountsAnswer : IAnswer
+internal sealed record AccountsAnswer : IAnswer
 {
-    /// <inheritdoc/>
     public string Title => "Which historian's interpretation fits best?";
 
-    /// <inheritdoc/>
     public required Scenario Scenario { get; init; }
 
     /// <summary>What the main outcome says, and of whom.</summary>
@@ -89,7 +87,6 @@ public sealed record AccountsAnswer : IAnswer
     /// <summary>The seed.</summary>
     public required ulong Seed { get; init; }
 
-    /// <inheritdoc/>
     public required bool IsComplete { get; init; }
 
     /// <summary>Whether these data can separate the interpretations at all.</summary>
@@ -97,7 +94,6 @@ public sealed record AccountsAnswer : IAnswer
 
     Estimate? IAnswer.PriorPredictive => Model.Headline;
 
-    /// <inheritdoc/>
     public IEnumerable<(string Name, Estimate Value)> Estimates =>
         Accounts.Select(a => ($"{Headline} under {a.Account.Id}", a.Predictive.Headline));
 }

@@ -1,17 +1,13 @@
-using System.ComponentModel;
-
 namespace Apparat.Studies;
 
 /// <summary>The time between two of a contender's losses.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record BetweenSteps(Calendar Calendar, Outcome One, Outcome Other, Person Person)
+internal sealed record BetweenSteps(Calendar Calendar, Outcome One, Outcome Other, Person Person)
     : Observable(
         $"{Person.Name}: months from {One.Name} to {Other.Name}",
         [ColumnName.FirstOf(One, Person), ColumnName.FirstOf(Other, Person)],
         ["not both", "the other way round", "at once", "up to 12", "up to 36", "more"]
     )
 {
-    /// <inheritdoc/>
     public override int KindOf(ReadOnlySpan<double> values) =>
         double.IsNaN(values[0]) || double.IsNaN(values[1])
             ? 0

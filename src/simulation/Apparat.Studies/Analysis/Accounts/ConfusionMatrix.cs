@@ -6,7 +6,7 @@ namespace Apparat.Studies;
 /// </summary>
 /// <param name="Accounts">The accounts by their short names.</param>
 /// <param name="Counts">A row an account that made the runs, a column an account that was chosen.</param>
-public sealed record ConfusionMatrix(ImmutableArray<string> Accounts, ImmutableArray<ImmutableArray<long>> Counts)
+internal sealed record ConfusionMatrix(ImmutableArray<string> Accounts, ImmutableArray<ImmutableArray<long>> Counts)
 {
     /// <summary>If fewer runs than this fraction are attributed correctly, the data cannot separate the interpretations.</summary>
     public const double Enough = 0.8;

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Apparat.Studies;
 
 /// <summary>In which year an outcome first held for a contender, if ever.</summary>
-public sealed record FirstTime : Observable
+internal sealed record FirstTime : Observable
 {
     private readonly ImmutableArray<int> _yearOf;
     private readonly int _years;
@@ -17,7 +17,6 @@ public sealed record FirstTime : Observable
         _years = Kinds.Length - 2;
     }
 
-    /// <inheritdoc/>
     public override int KindOf(ReadOnlySpan<double> values) =>
         double.IsNaN(values[0]) ? 0
         : values[0] <= 0 ? 1

@@ -7,7 +7,7 @@ namespace Apparat.Studies;
 /// <param name="Name">In the reader's words.</param>
 /// <param name="Columns">The columns of the table of runs it is read from.</param>
 /// <param name="Kinds">The kinds, in words.</param>
-public abstract record Observable(string Name, ImmutableArray<string> Columns, ImmutableArray<string> Kinds)
+internal abstract record Observable(string Name, ImmutableArray<string> Columns, ImmutableArray<string> Kinds)
 {
     private const double Seldom = 0.01;
 
@@ -17,7 +17,6 @@ public abstract record Observable(string Name, ImmutableArray<string> Columns, I
     /// <summary>Its kind in each run.</summary>
     public int[] In(Rows rows)
     {
-        ArgumentNullException.ThrowIfNull(rows);
         var columns = Columns.Select(c => rows[c]).ToArray();
         var kinds = new int[rows.Count];
         Span<double> values = stackalloc double[4];
@@ -31,11 +30,7 @@ public abstract record Observable(string Name, ImmutableArray<string> Columns, I
     }
 
     /// <summary>Its kind on the record.</summary>
-    public int On(RecordedRow record)
-    {
-        ArgumentNullException.ThrowIfNull(record);
-        return KindOf([.. Columns.Select(c => record[c])]);
-    }
+    public int On(RecordedRow record) => KindOf([.. Columns.Select(c => record[c])]);
 
     /// <summary>
     /// What the record of a scenario settles and accounts may differ in: in which year each outcome first held for each
@@ -47,9 +42,6 @@ public abstract record Observable(string Name, ImmutableArray<string> Columns, I
     /// <param name="pooled">Runs of all accounts, to find the cuts; what is the same on the record and in all but fewer than one in a hundred of them is left out.</param>
     public static ImmutableArray<Observable> All(Scenario scenario, RecordedRow record, IReadOnlyList<Rows> pooled)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(record);
-        ArgumentNullException.ThrowIfNull(pooled);
         var people = scenario.Cast.Contenders.Select(c => scenario[c]).ToArray();
         var all = new List<Observable>();
         foreach (var outcome in scenario.Outcomes.Where(o => o.Name != scenario.Question?.Headline))

@@ -1,7 +1,7 @@
 namespace Apparat.Studies;
 
 /// <summary>A measure on the last day, sorted into the quintiles of all interpretations' runs.</summary>
-public sealed record Parts : Observable
+internal sealed record Parts : Observable
 {
     private const int Fifths = 5;
     private readonly ImmutableArray<double> _cuts;
@@ -17,7 +17,6 @@ public sealed record Parts : Observable
             KindsOf(cuts)
         ) => _cuts = cuts;
 
-    /// <inheritdoc/>
     public override int KindOf(ReadOnlySpan<double> values)
     {
         var kind = 0;

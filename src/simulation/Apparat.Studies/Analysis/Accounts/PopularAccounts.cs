@@ -4,15 +4,13 @@ namespace Apparat.Studies;
 /// <param name="Account">The account, its facts judged.</param>
 /// <param name="Change">How often the main outcome happens with its mechanisms alone (first) and in the full model (second).</param>
 /// <param name="Passport">The exact terms of the comparison.</param>
-public sealed record PopularFit(JudgedAccount Account, Difference Change, Passport Passport);
+internal sealed record PopularFit(JudgedAccount Account, Difference Change, Passport Passport);
 
 /// <summary>The results of simulating all popular interpretations.</summary>
-public sealed record PopularAnswer : IAnswer
+internal sealed record PopularAnswer : IAnswer
 {
-    /// <inheritdoc/>
     public string Title => "Popular interpretations";
 
-    /// <inheritdoc/>
     public required Scenario Scenario { get; init; }
 
     /// <summary>What the main outcome says, and of whom.</summary>
@@ -27,20 +25,17 @@ public sealed record PopularAnswer : IAnswer
     /// <summary>The seed.</summary>
     public required ulong Seed { get; init; }
 
-    /// <inheritdoc/>
     public required bool IsComplete { get; init; }
 
     Estimate? IAnswer.PriorPredictive => Model;
 
-    /// <inheritdoc/>
     public bool TellsNecessity => false;
 
-    /// <inheritdoc/>
     public IEnumerable<Difference> Differences => Accounts.Select(a => a.Change);
 }
 
 /// <summary>Simulates each popular interpretation with only the mechanisms that it names.</summary>
-public sealed class PopularAccounts : IStudy<PopularAnswer>
+internal sealed class PopularAccounts : IStudy<PopularAnswer>
 {
     private readonly Scenario _model;
     private readonly Statement _said;
@@ -55,7 +50,6 @@ public sealed class PopularAccounts : IStudy<PopularAnswer>
     /// <exception cref="ArgumentException">The model asks nothing.</exception>
     public PopularAccounts(Scenario model, IEnumerable<(JudgedAccount Account, Amendment? Change)> accounts, ulong seed, int runs)
     {
-        ArgumentNullException.ThrowIfNull(model);
         var question = model.Question ?? throw new ArgumentException("The scenario has no question.", nameof(model));
         _model = model;
         _said = Statement.Of(model.Outcomes.First(o => o.Name == question.Headline), model[question.Holder], model);
@@ -63,17 +57,10 @@ public sealed class PopularAccounts : IStudy<PopularAnswer>
         _plans = [.. accounts.Select(a => (a.Account, _whole with { Change = a.Change }))];
     }
 
-    /// <inheritdoc/>
-    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
-    {
-        ArgumentNullException.ThrowIfNull(soFar);
-        return soFar.Missing(_plans.Select(p => p.Plan).Prepend(_whole));
-    }
+    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar) => soFar.Missing(_plans.Select(p => p.Plan).Prepend(_whole));
 
-    /// <inheritdoc/>
     public PopularAnswer Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var whole = ensembles.Rows(_whole);
         return new()
         {

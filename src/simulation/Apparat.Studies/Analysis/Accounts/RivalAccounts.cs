@@ -4,7 +4,7 @@ namespace Apparat.Studies;
 /// Finds the interpretation that fits best. It simulates the full model, each interpretation and each of their changes alone, then scores
 /// the interpretations on the record.
 /// </summary>
-public sealed class RivalAccounts : IStudy<AccountsAnswer>
+internal sealed class RivalAccounts : IStudy<AccountsAnswer>
 {
     private readonly Scenario _model;
     private readonly ImmutableArray<Account> _accounts;
@@ -35,7 +35,6 @@ public sealed class RivalAccounts : IStudy<AccountsAnswer>
         int switchRuns
     )
     {
-        ArgumentNullException.ThrowIfNull(model);
         _question = model.Question ?? throw new ArgumentException("The scenario has no question.", nameof(model));
         _headline = model.Outcomes.First(o => o.Name == _question.Headline);
         (_model, _accounts, _record) = (model, accounts, record);
@@ -61,17 +60,11 @@ public sealed class RivalAccounts : IStudy<AccountsAnswer>
         bool Has(string column) => _record?.Has(column) ?? false;
     }
 
-    /// <inheritdoc/>
-    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
-    {
-        ArgumentNullException.ThrowIfNull(soFar);
-        return soFar.Missing([_whole, .. _forms.Select(f => f.Plan), .. _plans, .. _switches.SelectMany(s => s)]);
-    }
+    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar) =>
+        soFar.Missing([_whole, .. _forms.Select(f => f.Plan), .. _plans, .. _switches.SelectMany(s => s)]);
 
-    /// <inheritdoc/>
     public AccountsAnswer Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var said = Statement.Of(_headline, _model[_question.Holder], _model);
         var whole = ensembles.Rows(_whole);
         var rows = _plans.Select(ensembles.Rows).ToArray();

@@ -1,14 +1,13 @@
 namespace Apparat.Studies;
 
 /// <summary>Which of two contenders reached an outcome first.</summary>
-public sealed record WhoFirst(Outcome Outcome, Person One, Person Other)
+internal sealed record WhoFirst(Outcome Outcome, Person One, Person Other)
     : Observable(
         $"{Outcome.Name}: {One.Name} or {Other.Name} first",
         [ColumnName.FirstOf(Outcome, One), ColumnName.FirstOf(Outcome, Other)],
         ["together or neither", One.Name, Other.Name]
     )
 {
-    /// <inheritdoc/>
     public override int KindOf(ReadOnlySpan<double> values)
     {
         var (one, other) = (Time(values[0]), Time(values[1]));

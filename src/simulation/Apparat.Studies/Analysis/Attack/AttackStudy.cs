@@ -4,7 +4,7 @@ namespace Apparat.Studies;
 /// The stress test. It ranks parameters by a linear fit over existing runs and sets the strongest to the worse end of their prior. It
 /// also removes other factors from both versions. While a result is unclear, it doubles the runs, up to a limit.
 /// </summary>
-public sealed class AttackStudy : IStudy<AttackTable>
+internal sealed class AttackStudy : IStudy<AttackTable>
 {
     private const double Tail = 0.025;
     private readonly string _name;
@@ -25,9 +25,6 @@ public sealed class AttackStudy : IStudy<AttackTable>
     /// <param name="parameters">How many parameters are put at their worst.</param>
     public AttackStudy(string name, Statement said, EnsemblePlan first, EnsemblePlan second, int runs, int most, int parameters = 3)
     {
-        ArgumentNullException.ThrowIfNull(first);
-        ArgumentNullException.ThrowIfNull(second);
-        ArgumentNullException.ThrowIfNull(said);
         (_name, _said, _parameters) = (name, said, parameters);
         // The worst parameters are found by what was drawn.
         var read = said.Watched.WithDraws;
@@ -45,12 +42,8 @@ public sealed class AttackStudy : IStudy<AttackTable>
         ];
     }
 
-    /// <inheritdoc/>
-    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
-    {
-        ArgumentNullException.ThrowIfNull(soFar);
-        return soFar.Missing([_first, _second]) is { Count: > 0 } missing ? missing : soFar.Missing(Plans(soFar));
-    }
+    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar) =>
+        soFar.Missing([_first, _second]) is { Count: > 0 } missing ? missing : soFar.Missing(Plans(soFar));
 
     /// <summary>The versions that attacks play, as far as it is known which.</summary>
     public IReadOnlyList<EnsemblePlan> Plans(EnsembleSet soFar) =>
@@ -61,10 +54,8 @@ public sealed class AttackStudy : IStudy<AttackTable>
                 .SelectMany(c => new[] { With(_first, c, RunsOf(soFar, c)), With(_second, c, RunsOf(soFar, c)) }),
         ];
 
-    /// <inheritdoc/>
     public AttackTable Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var headline = Difference.Of(_said, ensembles.Rows(_first), ensembles.Rows(_second));
         var sign = Math.Sign(headline.Change.IsDefined ? headline.Change.Value : 0);
         return new(

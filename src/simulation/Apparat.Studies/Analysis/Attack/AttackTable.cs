@@ -1,7 +1,7 @@
 namespace Apparat.Studies;
 
 /// <summary>Whether an answer survives one stress test.</summary>
-public enum Resistance
+internal enum Resistance
 {
     /// <summary>The sign stays, interval and all.</summary>
     Holds,
@@ -38,9 +38,8 @@ public sealed record Attack(
 
     /// <summary>How an answer of a sign stands up to it.</summary>
     /// <param name="headline">The answer.</param>
-    public Resistance Against(Estimate headline)
+    internal Resistance Against(Estimate headline)
     {
-        ArgumentNullException.ThrowIfNull(headline);
         if (IsInDoubt(Change))
             return Resistance.InDoubt;
         return Math.Sign(Change.Value) == Math.Sign(headline.Value) ? Resistance.Holds : Resistance.Flips;

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Apparat.Studies;
 
 /// <summary>
@@ -8,8 +6,7 @@ namespace Apparat.Studies;
 /// </summary>
 /// <param name="first">Runs at the first look.</param>
 /// <param name="most">Runs at the last look.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DoublingLooks(int first, int most)
+internal sealed class DoublingLooks(int first, int most)
 {
     // Of a normal statistic on doubled numbers, so that neighbouring looks correlate with the root of one half; by numerical integration.
     private static readonly double[] Boundaries = [1.960, 2.178, 2.312, 2.408, 2.484, 2.546, 2.599, 2.644];
@@ -28,17 +25,14 @@ public sealed class DoublingLooks(int first, int most)
     public int RunsAt(int look) => Math.Max(first, (int)Math.Min(most, (long)first << look));
 
     /// <summary>An estimate with the interval that holds over all looks.</summary>
-    public Estimate Widened(Estimate estimate)
-    {
-        ArgumentNullException.ThrowIfNull(estimate);
-        return Looks > 1 && estimate is { IsDefined: true, StandardError: > 0 } e
+    public Estimate Widened(Estimate estimate) =>
+        Looks > 1 && estimate is { IsDefined: true, StandardError: > 0 } e
             ? e with
             {
                 Low = e.Value - (Boundary * e.StandardError),
                 High = e.Value + (Boundary * e.StandardError),
             }
             : estimate;
-    }
 
     private static int LooksOf(int first, int most)
     {

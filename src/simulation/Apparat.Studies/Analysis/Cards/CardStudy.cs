@@ -3,7 +3,7 @@ using System.Numerics;
 namespace Apparat.Studies;
 
 /// <summary>Simulates combinations of cards with the same random draws. A card that is off takes its replacement.</summary>
-public sealed class CardStudy : IStudy<CardTable>
+internal sealed class CardStudy : IStudy<CardTable>
 {
     /// <summary>Runs by which a table is known again.</summary>
     public const int ProbeRuns = 5;
@@ -31,7 +31,6 @@ public sealed class CardStudy : IStudy<CardTable>
     /// <exception cref="ArgumentException">The scenario has no question or has no cards.</exception>
     public CardStudy(Scenario scenario, ImmutableArray<int> settings, bool late, ulong seed, int runs, int? otherRuns = null)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         _question = scenario.Question ?? throw new ArgumentException("The scenario has no question.", nameof(scenario));
         if (scenario.Cards.IsEmpty)
             throw new ArgumentException("The scenario declares no cards.", nameof(scenario));
@@ -79,10 +78,8 @@ public sealed class CardStudy : IStudy<CardTable>
     public static IReadOnlyList<EnsemblePlan> Probe(Scenario scenario, ulong seed) =>
         [.. new[] { (1 << scenario.Cards.Length) - 1, 0 }.Select(on => World(scenario, on, seed, ProbeRuns))];
 
-    /// <inheritdoc/>
     public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
     {
-        ArgumentNullException.ThrowIfNull(soFar);
         // What every card does comes before the many settings: a part that was cancelled is worth having.
         var first = OneByOne(_scenario.Cards.Length).Where(_settings.Contains);
         return soFar.Missing(
@@ -90,10 +87,8 @@ public sealed class CardStudy : IStudy<CardTable>
         );
     }
 
-    /// <inheritdoc/>
     public CardTable Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var played = _settings.Order().Select(on => (On: on, Rows: ensembles.Rows(Setting(on)))).Where(x => x.Rows.Count > 0).ToList();
         var rows = played.ToDictionary(x => x.On, x => x.Rows);
         var truth = played.ToDictionary(x => x.On, x => Statements(x.Rows));

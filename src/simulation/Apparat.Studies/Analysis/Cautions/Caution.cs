@@ -15,7 +15,7 @@ public sealed record Warning(string Id, string Where, string What, string Why, s
 }
 
 /// <summary>A check that may warn about an answer. Every caution sees every answer; to add one, add a subclass.</summary>
-public abstract partial record Caution
+internal abstract partial record Caution
 {
     /// <summary>Every caution there is, by short name.</summary>
     public static ImmutableArray<Caution> All { get; } = [.. Every.OrderBy(c => c.Rank).ThenBy(c => c.Id, StringComparer.Ordinal)];
@@ -33,9 +33,5 @@ public abstract partial record Caution
     public abstract IEnumerable<Warning> Meet(IAnswer answer);
 
     /// <summary>What all cautions have to say about an answer, the gravest first.</summary>
-    public static ImmutableArray<Warning> AllFor(IAnswer answer)
-    {
-        ArgumentNullException.ThrowIfNull(answer);
-        return [.. All.SelectMany(c => c.Meet(answer))];
-    }
+    public static ImmutableArray<Warning> AllFor(IAnswer answer) => [.. All.SelectMany(c => c.Meet(answer))];
 }

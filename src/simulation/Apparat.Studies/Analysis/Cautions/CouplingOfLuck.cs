@@ -1,18 +1,14 @@
 namespace Apparat.Studies;
 
 /// <summary>PN, PS and PNS depend on how runs are paired. Probabilities and their differences do not.</summary>
-public sealed record CouplingOfLuck : Caution
+internal sealed record CouplingOfLuck : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "coupling-of-luck";
 
-    /// <inheritdoc/>
     public override int Rank => 6;
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         if (!answer.TellsNecessity)
             yield break;
         if (answer.Differences.Any(d => d.Counts.Runs > 0))

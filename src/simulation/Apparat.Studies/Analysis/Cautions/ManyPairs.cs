@@ -1,18 +1,14 @@
 namespace Apparat.Studies;
 
 /// <summary>Among many pairs of factors some look strong by chance.</summary>
-public sealed record ManyPairs : Caution
+internal sealed record ManyPairs : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "many-pairs";
 
-    /// <inheritdoc/>
     public override int Rank => 7;
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         foreach (var shares in answer.AllShares.Where(s => s.Interactions.Length >= 10 && s.Interactions.Any(i => i.IsClear)))
         {
             var clear = shares.Interactions.Count(i => i.IsClear);

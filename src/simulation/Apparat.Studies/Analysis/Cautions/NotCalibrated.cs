@@ -1,18 +1,14 @@
 namespace Apparat.Studies;
 
 /// <summary>The parameters come from assumed ranges and were not fitted to real data.</summary>
-public sealed record NotCalibrated : Caution
+internal sealed record NotCalibrated : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "not-calibrated";
 
-    /// <inheritdoc/>
     public override int Rank => 0;
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         if (!answer.IsCalibrated)
         {
             yield return new(

@@ -1,15 +1,12 @@
 namespace Apparat.Studies;
 
 /// <summary>A probability of necessity or sufficiency has nothing to be counted on.</summary>
-public sealed record NotDefined : Caution
+internal sealed record NotDefined : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "not-defined";
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         if (!answer.TellsNecessity)
             yield break;
         // One example of each is enough: the tables mark all such cases.

@@ -1,18 +1,14 @@
 namespace Apparat.Studies;
 
 /// <summary>It was cancelled before all runs were finished.</summary>
-public sealed record NotFinished : Caution
+internal sealed record NotFinished : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "not-finished";
 
-    /// <inheritdoc/>
     public override int Rank => 0;
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         if (!answer.IsComplete)
         {
             yield return new(

@@ -1,15 +1,12 @@
 namespace Apparat.Studies;
 
 /// <summary>In some runs the cause prevents the outcome, so formulas that assume monotonicity do not apply.</summary>
-public sealed record NotMonotone : Caution
+internal sealed record NotMonotone : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "not-monotone";
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         if (!answer.TellsNecessity)
             yield break;
         var against = answer.Differences.Where(d => d.Counts.OnlySecond > 0).ToArray();

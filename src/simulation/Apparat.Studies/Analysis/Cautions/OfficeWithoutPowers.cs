@@ -1,18 +1,14 @@
 namespace Apparat.Studies;
 
 /// <summary>The scenario gives the office no power at all, so that striking its powers changes nothing.</summary>
-public sealed record OfficeWithoutPowers : Caution
+internal sealed record OfficeWithoutPowers : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "office-without-powers";
 
-    /// <inheritdoc/>
     public override int Rank => 1;
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         if (answer.Scenario.Question is not { } question || !OfficePowers.Of(answer.Scenario).IsEmpty)
             yield break;
         yield return new(

@@ -1,20 +1,16 @@
 namespace Apparat.Studies;
 
 /// <summary>The prior alone nearly decides the outcome.</summary>
-public sealed record PriorNearlyDecides : Caution
+internal sealed record PriorNearlyDecides : Caution
 {
     private const double Sure = 0.9;
 
-    /// <inheritdoc/>
     public override string Id => "prior-nearly-decides";
 
-    /// <inheritdoc/>
     public override int Rank => 1;
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         if (answer.PriorPredictive is { IsDefined: true } prior && (prior.Value >= Sure || prior.Value <= 1 - Sure))
         {
             yield return new(

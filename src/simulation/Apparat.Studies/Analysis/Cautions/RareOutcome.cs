@@ -1,20 +1,16 @@
 namespace Apparat.Studies;
 
 /// <summary>The outcome is rare even with its cause in place: necessity must not be quoted alone.</summary>
-public sealed record RareOutcome : Caution
+internal sealed record RareOutcome : Caution
 {
     private const double Rare = 0.1;
 
-    /// <inheritdoc/>
     public override string Id => "rare-outcome";
 
-    /// <inheritdoc/>
     public override int Rank => 3;
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         if (!answer.TellsNecessity)
             yield break;
         var rare = answer

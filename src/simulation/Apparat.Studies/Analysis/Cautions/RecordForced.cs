@@ -1,16 +1,12 @@
 namespace Apparat.Studies;
 
 /// <summary>Seats follow the record up to a day, but loyalties up to that day come from the model.</summary>
-public sealed record RecordForced : Caution
+internal sealed record RecordForced : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "record-forced";
 
-    /// <inheritdoc/>
-    public override IEnumerable<Warning> Meet(IAnswer answer)
-    {
-        ArgumentNullException.ThrowIfNull(answer);
-        return answer.Branches.Select(day => new Warning(
+    public override IEnumerable<Warning> Meet(IAnswer answer) =>
+        answer.Branches.Select(day => new Warning(
             Id,
             $"after {day:yyyy-MM-dd}",
             string.Create(
@@ -20,5 +16,4 @@ public sealed record RecordForced : Caution
             "What the office did before that day stays done in both versions, so the difference shows only what it still added.",
             "Read it together with the answer that starts on the first day."
         ));
-    }
 }

@@ -3,18 +3,14 @@ namespace Apparat.Studies;
 /// <summary>
 /// Sizes, dates or deeds that a modelled actor decided are kept as recorded in runs from the first day.
 /// </summary>
-public sealed record RecordedFactsHeld : Caution
+internal sealed record RecordedFactsHeld : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "recorded-facts-held";
 
-    /// <inheritdoc/>
     public override int Rank => 2;
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         // A forecast measures no effect, and says itself what it is told.
         if (!answer.IsForward || answer is ForecastAnswer)
             yield break;

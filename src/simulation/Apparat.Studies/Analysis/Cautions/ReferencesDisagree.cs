@@ -1,18 +1,14 @@
 namespace Apparat.Studies;
 
 /// <summary>The answer depends, by more than chance explains, on what replaces the removed rules.</summary>
-public sealed record ReferencesDisagree : Caution
+internal sealed record ReferencesDisagree : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "references-disagree";
 
-    /// <inheritdoc/>
     public override int Rank => 3;
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         foreach (var (name, first, second) in answer.UnderBothReferences.Where(x => x.First.IsDefined && x.Second.IsDefined))
         {
             // Shared random draws make the two depend on each other; taking them as independent understates the disagreement, never

@@ -1,18 +1,14 @@
 namespace Apparat.Studies;
 
 /// <summary>Some rules are linted but not simulated, so no answer can depend on them.</summary>
-public sealed record RulesNotPlayed : Caution
+internal sealed record RulesNotPlayed : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "not-played";
 
-    /// <inheritdoc/>
     public override int Rank => 3;
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         if (NotPlayed.In(answer.Scenario) is { IsEmpty: false } all)
             yield return new(
                 Id,

@@ -1,18 +1,14 @@
 namespace Apparat.Studies;
 
 /// <summary>Contributions depend on which factors are named and on what replaces each.</summary>
-public sealed record SharesDependOnReferences : Caution
+internal sealed record SharesDependOnReferences : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "shares";
 
-    /// <inheritdoc/>
     public override int Rank => 6;
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         foreach (var shares in answer.AllShares.Take(1))
         {
             yield return new(

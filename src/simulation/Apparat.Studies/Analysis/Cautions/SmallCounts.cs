@@ -1,17 +1,14 @@
 namespace Apparat.Studies;
 
 /// <summary>A number rests on few runs in which the versions differ, or in which the outcome happened.</summary>
-public sealed record SmallCounts : Caution
+internal sealed record SmallCounts : Caution
 {
     private const int Few = 30;
 
-    /// <inheritdoc/>
     public override string Id => "small-counts";
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         var few = answer.Differences.Where(d => d.Counts.Runs > 0 && Cases(d.Counts) < Few).ToList();
         if (few.Count == 0)
             yield break;

@@ -1,15 +1,12 @@
 namespace Apparat.Studies;
 
 /// <summary>An interval is wider than was asked for.</summary>
-public sealed record WiderThanAsked : Caution
+internal sealed record WiderThanAsked : Caution
 {
-    /// <inheritdoc/>
     public override string Id => "wider-than-asked";
 
-    /// <inheritdoc/>
     public override IEnumerable<Warning> Meet(IAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         if (answer.Precision is not { } asked)
             yield break;
         var wide = answer

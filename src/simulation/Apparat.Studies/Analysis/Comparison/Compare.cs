@@ -51,22 +51,12 @@ public sealed record Comparison(
 /// <summary>Runs two versions with the same random draws and compares every outcome that is watched in both, and every measure.</summary>
 /// <param name="first">One version.</param>
 /// <param name="second">The other; same scenario and seed.</param>
-public sealed class Compare(EnsemblePlan first, EnsemblePlan second) : IStudy<Comparison>
+internal sealed class Compare(EnsemblePlan first, EnsemblePlan second) : IStudy<Comparison>
 {
-    /// <summary>The versions it looks at.</summary>
-    public ImmutableArray<EnsemblePlan> Plans => [first, second];
+    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar) => soFar.Missing([first, second]);
 
-    /// <inheritdoc/>
-    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
-    {
-        ArgumentNullException.ThrowIfNull(soFar);
-        return soFar.Missing([first, second]);
-    }
-
-    /// <inheritdoc/>
     public Comparison Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var scenario = first.Scenario;
         var (a, b) = Rows.Paired(ensembles.Rows(first), ensembles.Rows(second));
         var people = scenario.Cast.Contenders.Select(c => scenario[c]).ToArray();

@@ -32,9 +32,8 @@ public sealed record Difference(string Statement, string FirstWorld, string Seco
     public Necessity Necessity => new(Counts);
 
     /// <summary>Compares a statement over the runs two versions have in common.</summary>
-    public static Difference Of(Statement statement, Rows first, Rows second)
+    internal static Difference Of(Statement statement, Rows first, Rows second)
     {
-        ArgumentNullException.ThrowIfNull(statement);
         var (a, b) = Rows.Paired(first, second);
         return new(statement.Text, first.World, second.World, PairedCounts.Of(statement.In(a), statement.In(b)))
         {
@@ -68,23 +67,15 @@ public sealed record MeanDifference(
     public string Body { get; init; } = "";
 
     /// <summary>Compares a measure of somebody over the runs two versions have in common.</summary>
-    public static MeanDifference Of(Scenario scenario, Measure measure, Person person, Rows first, Rows second)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(measure);
-        ArgumentNullException.ThrowIfNull(person);
-        return Of(ColumnName.Of(measure, person), measure.IsOfNobody ? "" : person.Name, measure.Meaning, measure.Unit, first, second) with
+    internal static MeanDifference Of(Scenario scenario, Measure measure, Person person, Rows first, Rows second) =>
+        Of(ColumnName.Of(measure, person), measure.IsOfNobody ? "" : person.Name, measure.Meaning, measure.Unit, first, second) with
         {
             Body = scenario.Charter.Organs.FirstOrDefault(o => ColumnName.Slug(o.Name) == measure.About)?.Name ?? "",
         };
-    }
 
     /// <summary>Every measure of every contender that both versions keep; once what is the same for everyone.</summary>
-    public static IEnumerable<MeanDifference> All(Scenario scenario, Rows first, Rows second)
+    internal static IEnumerable<MeanDifference> All(Scenario scenario, Rows first, Rows second)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(first);
-        ArgumentNullException.ThrowIfNull(second);
         var people = scenario.Cast.Contenders.Select(c => scenario[c]).ToArray();
         return scenario.Measures.SelectMany(m =>
             (m.IsOfNobody ? people.Take(1) : people)
@@ -94,7 +85,7 @@ public sealed record MeanDifference(
     }
 
     /// <summary>Compares a column over the runs two versions have in common.</summary>
-    public static MeanDifference Of(string column, string subject, string meaning, string unit, Rows first, Rows second)
+    internal static MeanDifference Of(string column, string subject, string meaning, string unit, Rows first, Rows second)
     {
         var (a, b) = Rows.Paired(first, second);
         Moments one = new(),

@@ -39,7 +39,7 @@ public sealed record Passport(
     /// <param name="second">The version in which something is otherwise.</param>
     /// <param name="ensembles">The runs, for what could be checked.</param>
     /// <param name="both">What is otherwise in both versions, in words; null to name every change.</param>
-    public static Passport Of(
+    internal static Passport Of(
         string name,
         string consequent,
         EnsemblePlan first,
@@ -48,8 +48,6 @@ public sealed record Passport(
         string? both = null
     )
     {
-        ArgumentNullException.ThrowIfNull(first);
-        ArgumentNullException.ThrowIfNull(ensembles);
         var (a, b) = Rows.Paired(ensembles.Rows(first), ensembles.Rows(second));
         return Of(name, consequent, first, second, MeanDifference.All(first.Scenario, a, b), both);
     }

@@ -75,9 +75,8 @@ public sealed record Statement(string Outcome, string Text, ImmutableArray<strin
 
     /// <summary>Its truth in each run: 1 or 0.</summary>
     /// <exception cref="KeyNotFoundException">The runs lack a column.</exception>
-    public double[] In(Rows rows)
+    internal double[] In(Rows rows)
     {
-        ArgumentNullException.ThrowIfNull(rows);
         var truth = new double[rows.Count];
         if (truth.Length == 0)
             return truth;

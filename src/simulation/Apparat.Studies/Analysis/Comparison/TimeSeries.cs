@@ -15,10 +15,8 @@ public sealed record TimeSeries(
 )
 {
     /// <summary>All series that a plan watches of its version, added up over tables without a run in common.</summary>
-    public static ImmutableArray<TimeSeries> Of(EnsemblePlan plan, EnsembleSet ensembles)
+    internal static ImmutableArray<TimeSeries> Of(EnsemblePlan plan, EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(plan);
-        ArgumentNullException.ThrowIfNull(ensembles);
         var scenario = plan.Scenario;
         var tables = ensembles.Disjoint(plan);
         var runs = tables.Sum(t => (long)t.Runs);

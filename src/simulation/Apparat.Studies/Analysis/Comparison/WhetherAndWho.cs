@@ -17,10 +17,8 @@ public sealed record WhetherAndWho(
 )
 {
     /// <summary>Reads it off the runs of a version.</summary>
-    public static WhetherAndWho Of(Outcome outcome, PersonId subject, Scenario scenario, Rows rows)
+    internal static WhetherAndWho Of(Outcome outcome, PersonId subject, Scenario scenario, Rows rows)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(rows);
         var someone = Count(Statement.OfSomeone(outcome, scenario));
         var him = Count(Statement.Of(outcome, scenario[subject]));
         return new(

@@ -41,7 +41,7 @@ public sealed record WindowAnswer
 }
 
 /// <summary>Measures the effect of an office's powers from a given day on.</summary>
-public sealed class Window : IStudy<WindowAnswer>
+internal sealed class Window : IStudy<WindowAnswer>
 {
     private readonly Scenario _scenario;
     private readonly Question _question;
@@ -64,7 +64,6 @@ public sealed class Window : IStudy<WindowAnswer>
     /// <exception cref="ArgumentException">The scenario has no question.</exception>
     public Window(Scenario scenario, Outcome headline, DateOnly? branch, ulong seed, int runs, int secondRuns, int sizeRuns)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         _question = scenario.Question ?? throw new ArgumentException("The scenario has no question.", nameof(scenario));
         (_scenario, _headline, _branch) = (scenario, headline, branch);
         var powers = OfficePowers.Of(scenario);
@@ -111,17 +110,10 @@ public sealed class Window : IStudy<WindowAnswer>
     public IReadOnlyList<EnsemblePlan> Plans() =>
         [.. new[] { _asItWas, _struck, _struckSecond, _firstSizes?.With, _firstSizes?.Struck, _another }.OfType<EnsemblePlan>()];
 
-    /// <inheritdoc/>
-    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
-    {
-        ArgumentNullException.ThrowIfNull(soFar);
-        return soFar.Missing(Plans());
-    }
+    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar) => soFar.Missing(Plans());
 
-    /// <inheritdoc/>
     public WindowAnswer Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var said = Statement.Of(_headline, _scenario[_question.Holder], _scenario);
         return new WindowAnswer
         {

@@ -7,7 +7,7 @@ namespace Apparat.Studies;
 /// 1977; interaction indices Grabisch and Roubens 1999.
 /// </summary>
 /// <param name="Values">One value a set, 2^k of them, the empty set first.</param>
-public sealed record CoalitionalGame(ImmutableArray<double> Values)
+internal sealed record CoalitionalGame(ImmutableArray<double> Values)
 {
     /// <summary>How many factors.</summary>
     public int Factors => BitOperations.Log2((uint)Values.Length);

@@ -50,7 +50,7 @@ public sealed record FactorByRivalTable : IAnswer
 /// <param name="seed">The seed.</param>
 /// <param name="runs">Runs per version.</param>
 /// <param name="fallRuns">Runs for the days of falling, of which there may be more than for the table.</param>
-public sealed class FactorByRival(Scenario scenario, ulong seed, int runs, int fallRuns) : IStudy<FactorByRivalTable>
+internal sealed class FactorByRival(Scenario scenario, ulong seed, int runs, int fallRuns) : IStudy<FactorByRivalTable>
 {
     private readonly Question _question = scenario.Question
         ?? throw new ArgumentException("The scenario has no question.", nameof(scenario));
@@ -73,17 +73,10 @@ public sealed class FactorByRival(Scenario scenario, ulong seed, int runs, int f
     /// <summary>The versions it looks at.</summary>
     public IReadOnlyList<EnsemblePlan> Plans() => _fall is null ? [] : [AsItWas, Struck, .. _worlds.Factors.Select(Without)];
 
-    /// <inheritdoc/>
-    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
-    {
-        ArgumentNullException.ThrowIfNull(soFar);
-        return soFar.Missing(Plans());
-    }
+    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar) => soFar.Missing(Plans());
 
-    /// <inheritdoc/>
     public FactorByRivalTable Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         ImmutableArray<RivalGroup> rivals = _fall is null ? [] : Rivals;
         var (asItWas, struck) = (ensembles.Rows(AsItWas), ensembles.Rows(Struck));
         return new FactorByRivalTable

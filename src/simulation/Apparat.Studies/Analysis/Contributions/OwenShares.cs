@@ -11,7 +11,7 @@ namespace Apparat.Studies;
 /// and the others are followed in proportion to the roots of their numbers (power allocation, Bankier 1988): shares differ most among the
 /// first, which may be few.
 /// </remarks>
-public sealed class OwenShares : IStudy<Shares>
+internal sealed class OwenShares : IStudy<Shares>
 {
     private readonly FactorWorlds _worlds;
     private readonly ImmutableArray<Factor> _declared;
@@ -61,17 +61,11 @@ public sealed class OwenShares : IStudy<Shares>
     public IReadOnlyList<EnsemblePlan> Plans(EnsembleSet soFar) =>
         [AsItStands, .. Visits(Strata(soFar)).OrderByDescending(v => v.Key).Select(v => Plan(v.Key, [.. v.Value.Order()]))];
 
-    /// <inheritdoc/>
-    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
-    {
-        ArgumentNullException.ThrowIfNull(soFar);
-        return !IsPlain && soFar.Missing([AsItStands]) is { Count: > 0 } first ? first : soFar.Missing(Plans(soFar));
-    }
+    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar) =>
+        !IsPlain && soFar.Missing([AsItStands]) is { Count: > 0 } first ? first : soFar.Missing(Plans(soFar));
 
-    /// <inheritdoc/>
     public Shares Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var table = new OutcomesBySetting(_worlds);
         var strata = Strata(ensembles);
         foreach (var (set, runs) in Visits(strata))

@@ -4,7 +4,7 @@ namespace Apparat.Studies;
 /// Fits a scenario to its facts in two rounds. First many runs stop at the last fitted day. Then only the closest go on to the end, where
 /// they meet the facts that were held out.
 /// </summary>
-public sealed class FitStudy : IStudy<FitResult?>
+internal sealed class FitStudy : IStudy<FitResult?>
 {
     /// <summary>The fewest runs it takes.</summary>
     public const int LeastRuns = 20;
@@ -29,7 +29,6 @@ public sealed class FitStudy : IStudy<FitResult?>
     /// <exception cref="ArgumentException">No fact is known by that day.</exception>
     public FitStudy(Scenario scenario, ImmutableArray<ObservedFact> facts, DateOnly until, ulong seed, int runs)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         ArgumentOutOfRangeException.ThrowIfLessThan(runs, LeastRuns);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(runs, MostRuns);
         (_scenario, _until) = (scenario, until);
@@ -57,10 +56,8 @@ public sealed class FitStudy : IStudy<FitResult?>
     /// <summary>How many of the runs are kept: 1,000, but never more than a tenth.</summary>
     public static int Kept(int runs) => Math.Min(runs / 10, 1000);
 
-    /// <inheritdoc/>
     public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
     {
-        ArgumentNullException.ThrowIfNull(soFar);
         var missing = soFar.Missing([_stopped]) is { Count: > 0 } first ? first : soFar.Missing([_fromPriors, Continued(FactSets(soFar))]);
         return [.. missing.SelectMany(plan => plan.Numbers.Chunk(Batch).Select(batch => plan with { Numbers = [.. batch] }))];
     }

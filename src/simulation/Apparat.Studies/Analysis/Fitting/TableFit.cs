@@ -5,7 +5,7 @@ namespace Apparat.Studies;
 /// <param name="Parameters">The columns to estimate.</param>
 /// <param name="Models">The model that made each row; null if there is only one.</param>
 /// <param name="Weights">The prior weight of each row.</param>
-public sealed record SimulationTable(
+internal sealed record SimulationTable(
     ImmutableArray<(double Observed, double[] Values)> Summaries,
     ImmutableArray<(string Name, double[] Values)> Parameters,
     string[]? Models,
@@ -17,14 +17,14 @@ public sealed record SimulationTable(
 /// <param name="Mean">The mean.</param>
 /// <param name="Variance">The variance.</param>
 /// <param name="Range">The central 90%.</param>
-public sealed record ColumnPosterior(string Name, double Mean, double Variance, Band Range);
+internal sealed record ColumnPosterior(string Name, double Mean, double Variance, Band Range);
 
 /// <summary>How probable one model is.</summary>
 /// <param name="Name">Its name in the table.</param>
 /// <param name="Prior">Its share of all rows.</param>
 /// <param name="Probability">Its share of the accepted rows.</param>
 /// <param name="BayesFactor">Against all others together; null if none of their rows was accepted.</param>
-public sealed record ModelPosterior(string Name, double Prior, double Probability, double? BayesFactor);
+internal sealed record ModelPosterior(string Name, double Prior, double Probability, double? BayesFactor);
 
 /// <summary>Approximate Bayesian computation on a table.</summary>
 /// <param name="Rows">How many rows it has.</param>
@@ -33,7 +33,7 @@ public sealed record ModelPosterior(string Name, double Prior, double Probabilit
 /// <param name="EffectiveSize">How many equally weighted rows they are worth.</param>
 /// <param name="Parameters">The posterior of each parameter.</param>
 /// <param name="Models">The probability of each model.</param>
-public sealed record TableFit(
+internal sealed record TableFit(
     int Rows,
     int Accepted,
     double Acceptance,
@@ -53,7 +53,6 @@ public sealed record TableFit(
     /// </param>
     public static TableFit? Of(SimulationTable table, double? tolerance)
     {
-        ArgumentNullException.ThrowIfNull(table);
         var count = table.Weights.Length;
         var near = tolerance is null
             ? new ReferenceTable([.. table.Summaries.Select(s => s.Values)]).Nearest(

@@ -19,7 +19,7 @@ public sealed record LookingBack(int Compared, ImmutableArray<KeptHistories> Kep
 /// It is no calibration: the rule is declared, not fitted. What is compared counts alike and hangs together, and nearness is the number of
 /// things in which a run agrees. Several parts are kept, so that what the rule does to the answer is seen.
 /// </remarks>
-public sealed class Retrospective : IStudy<LookingBack?>
+internal sealed class Retrospective : IStudy<LookingBack?>
 {
     private static readonly ImmutableArray<double> Parts = [1, 0.1, 0.05, 0.02];
     private readonly Scenario _scenario;
@@ -37,17 +37,11 @@ public sealed class Retrospective : IStudy<LookingBack?>
     public Retrospective(Scenario scenario, Statement said, RecordedRow record, EnsemblePlan first, EnsemblePlan second) =>
         (_scenario, _said, _record, _first, _second) = (scenario, said, record, first, second);
 
-    /// <inheritdoc/>
-    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
-    {
-        ArgumentNullException.ThrowIfNull(soFar);
-        return soFar.Missing([_first, _second]);
-    }
+    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar) => soFar.Missing([_first, _second]);
 
     /// <summary>The answer; null if nothing was simulated, or the record settles nothing in which runs differ.</summary>
     public LookingBack? Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var (first, second) = Rows.Paired(ensembles.Rows(_first), ensembles.Rows(_second));
         if (first.Count == 0)
             return null;

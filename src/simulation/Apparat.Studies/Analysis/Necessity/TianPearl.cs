@@ -5,7 +5,7 @@ namespace Apparat.Studies;
 /// <param name="CauseOnly">P(x, y').</param>
 /// <param name="OutcomeOnly">P(x', y).</param>
 /// <param name="Neither">P(x', y').</param>
-public readonly record struct Observed(double CauseAndOutcome, double CauseOnly, double OutcomeOnly, double Neither)
+internal readonly record struct Observed(double CauseAndOutcome, double CauseOnly, double OutcomeOnly, double Neither)
 {
     /// <summary>P(y).</summary>
     public double Outcome => CauseAndOutcome + OutcomeOnly;
@@ -15,14 +15,14 @@ public readonly record struct Observed(double CauseAndOutcome, double CauseOnly,
 /// <param name="Necessary">PN.</param>
 /// <param name="Sufficient">PS.</param>
 /// <param name="NecessaryAndSufficient">PNS.</param>
-public readonly record struct Causation<T>(T Necessary, T Sufficient, T NecessaryAndSufficient);
+internal readonly record struct Causation<T>(T Necessary, T Sufficient, T NecessaryAndSufficient);
 
 /// <summary>
 /// Bounds on probabilities of causation from P1 = P(Y | do x), P0 = P(Y | do x') and, where X was observed and not set, observed
 /// frequencies (Tian and Pearl 2000). A simulator sets X itself and needs the exogenous form alone; the others are there because the
 /// published tables to which it is held have them.
 /// </summary>
-public static class TianPearl
+internal static class TianPearl
 {
     /// <summary>From interventions alone, X being set by us.</summary>
     public static Causation<Bounds> Exogenous(double p1, double p0) =>

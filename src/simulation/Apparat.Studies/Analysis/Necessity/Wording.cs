@@ -6,7 +6,7 @@ namespace Apparat.Studies;
 /// </summary>
 /// <param name="Necessary">The phrase for necessity; empty if the outcome is rare even with the cause.</param>
 /// <param name="Sufficient">The phrase for sufficiency.</param>
-public sealed record Wording(string Necessary, string Sufficient)
+internal sealed record Wording(string Necessary, string Sufficient)
 {
     /// <summary>Below this probability with the cause, necessity is never reported.</summary>
     public const double Rare = 0.1;
@@ -18,7 +18,6 @@ public sealed record Wording(string Necessary, string Sufficient)
     /// <param name="isCalibrated">Whether parameters were fitted to the record and the fit was checked.</param>
     public static Wording? Of(IEnumerable<Necessity> answers, bool isCalibrated)
     {
-        ArgumentNullException.ThrowIfNull(answers);
         ImmutableArray<Necessity> all = [.. answers.Where(n => n.NecessaryBounds.IsDefined && n.SufficientBounds.IsDefined)];
         if (!isCalibrated || all.IsEmpty)
             return null;

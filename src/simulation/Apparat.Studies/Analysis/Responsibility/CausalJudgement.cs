@@ -7,7 +7,7 @@ namespace Apparat.Studies;
 /// <param name="normality">P(X) in normal circumstances, in [0,1].</param>
 /// <param name="withCause">P(Y | do X), in [0,1].</param>
 /// <param name="without">P(Y | do not X), in [0,1].</param>
-public readonly struct CausalJudgement(double normality, double withCause, double without)
+internal readonly struct CausalJudgement(double normality, double withCause, double without)
 {
     /// <summary>
     /// Counterfactual effect size, in [-1,1]: the correlation of X and Y over sampled alternatives, the part of Y's spread that X carries

@@ -4,7 +4,7 @@ namespace Apparat.Studies;
 /// <param name="Needed">Least total weight of yes that carries; at least 1.</param>
 /// <param name="Weights">Weight of each voter; at least 0.</param>
 /// <param name="Yes">Whether each voter said yes; as many as weights.</param>
-public sealed record Division(int Needed, ImmutableArray<int> Weights, ImmutableArray<bool> Yes)
+internal sealed record Division(int Needed, ImmutableArray<int> Weights, ImmutableArray<bool> Yes)
 {
     /// <summary>A division among equals, for example 7 to 4 with a majority of 6.</summary>
     public static Division Of(int yes, int no, int needed) =>

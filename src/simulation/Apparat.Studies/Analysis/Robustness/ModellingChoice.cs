@@ -6,4 +6,4 @@ namespace Apparat.Studies;
 /// <param name="Standard">As it is.</param>
 /// <param name="Alternative">As it could be.</param>
 /// <param name="Change">The edit that makes it so.</param>
-public sealed record ModellingChoice(string Name, string Where, string Standard, string Alternative, Amendment Change);
+internal sealed record ModellingChoice(string Name, string Where, string Standard, string Alternative, Amendment Change);

@@ -6,26 +6,20 @@ namespace Apparat.Studies;
 /// <param name="Office">P(main outcome) with the office's powers less that with them removed, with the alternative.</param>
 /// <param name="OfficeChange">The effect under the alternative minus the effect in the standard model, with the same random draws.</param>
 /// <param name="Passport">The exact terms of comparing the alternative with the standard model.</param>
-public sealed record ChoiceEffect(ModellingChoice Choice, Difference Headline, Estimate Office, Estimate OfficeChange, Passport Passport)
+internal sealed record ChoiceEffect(ModellingChoice Choice, Difference Headline, Estimate Office, Estimate OfficeChange, Passport Passport)
 {
     /// <summary>P(main outcome) with the alternative and without the powers.</summary>
     public Estimate WithoutThePowers { get; init; } = Proportion.Wilson(0, 0);
 
     /// <summary>True if the alternative turns the sign of what the office did, beyond doubt on both sides.</summary>
-    public bool Turns(Estimate standard)
-    {
-        ArgumentNullException.ThrowIfNull(standard);
-        return (standard.Low > 0 && Office.High < 0) || (standard.High < 0 && Office.Low > 0);
-    }
+    public bool Turns(Estimate standard) => (standard.Low > 0 && Office.High < 0) || (standard.High < 0 && Office.Low > 0);
 }
 
 /// <summary>How far the main outcome depends on the design choices of the model.</summary>
-public sealed record RobustnessAnswer : IAnswer
+internal sealed record RobustnessAnswer : IAnswer
 {
-    /// <inheritdoc/>
     public string Title => $"Does the answer survive other model designs?";
 
-    /// <inheritdoc/>
     public required Scenario Scenario { get; init; }
 
     /// <summary>What the main outcome says, and of whom.</summary>
@@ -56,17 +50,15 @@ public sealed record RobustnessAnswer : IAnswer
     /// <summary>The seed.</summary>
     public required ulong Seed { get; init; }
 
-    /// <inheritdoc/>
     public required bool IsComplete { get; init; }
 
     Estimate? IAnswer.PriorPredictive => Standard.First;
 
-    /// <inheritdoc/>
     public IEnumerable<Difference> Differences => [Standard];
 }
 
 /// <summary>Simulates the main outcome under each alternative design in turn, with and without the powers of the office.</summary>
-public sealed class RobustnessStudy : IStudy<RobustnessAnswer>
+internal sealed class RobustnessStudy : IStudy<RobustnessAnswer>
 {
     private readonly Scenario _scenario;
     private readonly Question _question;
@@ -91,7 +83,6 @@ public sealed class RobustnessStudy : IStudy<RobustnessAnswer>
         ImmutableArray<string> struck = default
     )
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         _question = scenario.Question ?? throw new ArgumentException("The scenario has no question.", nameof(scenario));
         _headline = scenario.Outcomes.First(o => o.Name == _question.Headline);
         (_scenario, _choices) = (scenario, choices);
@@ -112,17 +103,11 @@ public sealed class RobustnessStudy : IStudy<RobustnessAnswer>
             };
     }
 
-    /// <inheritdoc/>
-    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
-    {
-        ArgumentNullException.ThrowIfNull(soFar);
-        return soFar.Missing(_plans.Prepend(_standard).SelectMany(p => new[] { p.With, p.Struck }));
-    }
+    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar) =>
+        soFar.Missing(_plans.Prepend(_standard).SelectMany(p => new[] { p.With, p.Struck }));
 
-    /// <inheritdoc/>
     public RobustnessAnswer Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var said = Statement.Of(_headline, _scenario[_question.Holder], _scenario);
         var (with, struck) = (ensembles.Rows(_standard.With), ensembles.Rows(_standard.Struck));
         return new()

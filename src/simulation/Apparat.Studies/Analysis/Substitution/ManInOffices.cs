@@ -26,7 +26,7 @@ public sealed record ManInOffice(
 /// <param name="offices">The offices, or organs of which the person takes one seat.</param>
 /// <param name="seed">The seed.</param>
 /// <param name="runs">Runs per version.</param>
-public sealed class ManInOffices(Scenario scenario, Outcome outcome, PersonId man, ImmutableArray<OrganId> offices, ulong seed, int runs)
+internal sealed class ManInOffices(Scenario scenario, Outcome outcome, PersonId man, ImmutableArray<OrganId> offices, ulong seed, int runs)
     : IStudy<ImmutableArray<ManInOffice>>
 {
     private readonly ImmutableArray<PersonId> _others = [.. scenario.Cast.Contenders.Where(c => c != man)];
@@ -35,17 +35,10 @@ public sealed class ManInOffices(Scenario scenario, Outcome outcome, PersonId ma
     public IReadOnlyList<EnsemblePlan> Plans() =>
         [InNone(), .. offices.SelectMany(o => new[] { In(o, powers: true), In(o, powers: false) })];
 
-    /// <inheritdoc/>
-    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
-    {
-        ArgumentNullException.ThrowIfNull(soFar);
-        return soFar.Missing(Plans());
-    }
+    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar) => soFar.Missing(Plans());
 
-    /// <inheritdoc/>
     public ImmutableArray<ManInOffice> Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var said = Statement.Of(outcome, scenario[man], scenario);
         var none = ensembles.Rows(InNone());
         return

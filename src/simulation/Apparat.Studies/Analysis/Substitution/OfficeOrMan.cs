@@ -74,7 +74,7 @@ public sealed record OfficeOrManMatrix : IAnswer
 /// <summary>
 /// Office or person: puts every contender in the office, with and without its powers. One run of a version serves every row.
 /// </summary>
-public sealed class OfficeOrMan : IStudy<OfficeOrManMatrix>
+internal sealed class OfficeOrMan : IStudy<OfficeOrManMatrix>
 {
     private readonly Scenario _scenario;
     private readonly Outcome _outcome;
@@ -93,7 +93,6 @@ public sealed class OfficeOrMan : IStudy<OfficeOrManMatrix>
     /// <exception cref="ArgumentException">No office is given, and the scenario asks nothing.</exception>
     public OfficeOrMan(Scenario scenario, Outcome outcome, ulong seed, int runs, OrganId? office = null)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         (_scenario, _outcome, _seed, _runs) = (scenario.WithoutRealSeats(), outcome, seed, runs);
         _office = office ?? scenario.Question?.Office ?? throw new ArgumentException("The scenario has no question.", nameof(scenario));
         _holder = FirstHolder(scenario, _office);
@@ -101,29 +100,19 @@ public sealed class OfficeOrMan : IStudy<OfficeOrManMatrix>
     }
 
     /// <summary>Who holds an office on the first day; nobody if no one named does.</summary>
-    public static PersonId FirstHolder(Scenario scenario, OrganId office)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        return scenario.Question is { } question && question.Office == office
+    public static PersonId FirstHolder(Scenario scenario, OrganId office) =>
+        scenario.Question is { } question && question.Office == office
             ? question.Holder
             : scenario.Cast.People.FirstOrDefault(p => p.Holds.Contains(office))?.Id ?? PersonId.None;
-    }
 
     /// <summary>The versions: each contender in the office, with powers and without.</summary>
     public IReadOnlyList<EnsemblePlan> Plans() =>
         [.. _scenario.Cast.Contenders.SelectMany(p => new[] { Plan(p, powers: true), Plan(p, powers: false) })];
 
-    /// <inheritdoc/>
-    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
-    {
-        ArgumentNullException.ThrowIfNull(soFar);
-        return soFar.Missing(Plans());
-    }
+    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar) => soFar.Missing(Plans());
 
-    /// <inheritdoc/>
     public OfficeOrManMatrix Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var people = _scenario.Cast.Contenders;
         var with = people.Select(p => ensembles.Rows(Plan(p, powers: true))).ToArray();
         var without = people.Select(p => ensembles.Rows(Plan(p, powers: false))).ToArray();

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Apparat.Studies;
 
 /// <summary>
@@ -7,15 +5,12 @@ namespace Apparat.Studies;
 /// faction leader can gather supporters.
 /// </summary>
 /// <param name="Office">The office.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SeatNewcomer(OrganId Office) : Amendment
+internal sealed record SeatNewcomer(OrganId Office) : Amendment
 {
     private static readonly Trait[] All = Enum.GetValues<Trait>();
 
-    /// <inheritdoc/>
     public override Scenario Apply(Scenario scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         var newcomer = Of(scenario);
         return scenario with
         {
@@ -28,17 +23,11 @@ public sealed record SeatNewcomer(OrganId Office) : Amendment
         };
     }
 
-    /// <inheritdoc/>
-    public override string Describe(Scenario scenario)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        return $"{Of(scenario).Name}, a newcomer, as {scenario.Charter[Office].Name}";
-    }
+    public override string Describe(Scenario scenario) => $"{Of(scenario).Name}, a newcomer, as {scenario.Charter[Office].Name}";
 
     /// <summary>The newcomer, whose qualities are fixed, not drawn.</summary>
     public static Person Of(Scenario scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         var formulas = scenario.Cast.CadreTraits.ToDictionary(f => f.Trait);
         var article =
             scenario.Cast.CadreName.StartsWith("an ", StringComparison.Ordinal) ? 3

@@ -65,7 +65,7 @@ public sealed record Substitution : IAnswer
 }
 
 /// <summary>Puts everybody in the office in turn; only that seat changes hands.</summary>
-public sealed class SubstituteStudy : IStudy<Substitution>
+internal sealed class SubstituteStudy : IStudy<Substitution>
 {
     private readonly Scenario _scenario;
     private readonly Outcome _outcome;
@@ -96,7 +96,6 @@ public sealed class SubstituteStudy : IStudy<Substitution>
         ImmutableArray<OrganId> offices = default
     )
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         scenario = scenario.WithoutRealSeats();
         (_scenario, _office, _outcome, _seed) = (scenario, office, outcome, seed);
         _powers = OfficePowers.Of(scenario.Charter, office);
@@ -112,17 +111,10 @@ public sealed class SubstituteStudy : IStudy<Substitution>
     /// <summary>The versions it looks at.</summary>
     public IReadOnlyList<EnsemblePlan> Plans() => [.. _matrix.Plans(), _newcomer, _newcomerWithout, .. _elsewhere?.Plans() ?? []];
 
-    /// <inheritdoc/>
-    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
-    {
-        ArgumentNullException.ThrowIfNull(soFar);
-        return soFar.Missing(Plans());
-    }
+    public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar) => soFar.Missing(Plans());
 
-    /// <inheritdoc/>
     public Substitution Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var world = _newcomer.World;
         var newcomer = SeatNewcomer.Of(_scenario);
         var (with, without) = (ensembles.Rows(_newcomer), ensembles.Rows(_newcomerWithout));

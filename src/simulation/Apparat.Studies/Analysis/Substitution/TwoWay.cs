@@ -8,7 +8,7 @@ namespace Apparat.Studies;
 /// <param name="Rows">Row mean less mean.</param>
 /// <param name="Columns">Column mean less mean.</param>
 /// <param name="Rest">What is left of each cell, row by row.</param>
-public sealed record TwoWay(
+internal sealed record TwoWay(
     double Mean,
     ImmutableArray<double> Rows,
     ImmutableArray<double> Columns,
@@ -19,7 +19,6 @@ public sealed record TwoWay(
     /// <exception cref="ArgumentException">The table is empty or its rows differ in length.</exception>
     public static TwoWay Split(IReadOnlyList<IReadOnlyList<double>> cells)
     {
-        ArgumentNullException.ThrowIfNull(cells);
         if (cells.Count == 0 || cells[0].Count == 0 || cells.Any(r => r.Count != cells[0].Count))
             throw new ArgumentException("A table with rows of one length is needed.", nameof(cells));
         var mean = cells.Average(r => r.Average());

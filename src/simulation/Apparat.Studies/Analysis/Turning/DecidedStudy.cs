@@ -5,7 +5,7 @@ namespace Apparat.Studies;
 /// most; the largest monthly jumps once more with new random draws; then the moves at the largest of them, chosen on one half of the runs
 /// and measured on the other.
 /// </summary>
-public sealed class DecidedStudy : IStudy<Decided>
+internal sealed class DecidedStudy : IStudy<Decided>
 {
     private readonly Scenario _scenario;
     private readonly Statement _said;
@@ -31,7 +31,6 @@ public sealed class DecidedStudy : IStudy<Decided>
         Func<TurningPoint, ImmutableArray<PossibleMove>>? moves = null
     )
     {
-        ArgumentNullException.ThrowIfNull(path);
         (_scenario, _said, _path, _seed) = (scenario, said, path, path.SeedOf(seed));
         _sizes = sizes ?? new DecidedSizes();
         _runs = _sizes.Runs;
@@ -40,10 +39,8 @@ public sealed class DecidedStudy : IStudy<Decided>
 
     private int Turns => _scenario.Calendar.Turns;
 
-    /// <inheritdoc/>
     public IReadOnlyList<EnsemblePlan> Needs(EnsembleSet soFar)
     {
-        ArgumentNullException.ThrowIfNull(soFar);
         foreach (var step in Steps(soFar))
         {
             if (soFar.Missing(step) is { Count: > 0 } missing)
@@ -52,10 +49,8 @@ public sealed class DecidedStudy : IStudy<Decided>
         return [];
     }
 
-    /// <inheritdoc/>
     public Decided Read(EnsembleSet ensembles)
     {
-        ArgumentNullException.ThrowIfNull(ensembles);
         var turning = TurningPoints(ensembles);
         var measured = Jumps(ensembles).Count(t => JumpOf(ensembles, t, t + 1, Measuring).Counts.Runs > 0);
         return new Decided

@@ -17,43 +17,31 @@ public abstract record PathOfHistory
 }
 
 /// <summary>The recorded history: recorded seats are forced month by month, who follows whom evolves by the model.</summary>
-public sealed record RecordedPath : PathOfHistory
+internal sealed record RecordedPath : PathOfHistory
 {
-    /// <inheritdoc/>
     public override string Name => "the recorded history";
 
-    /// <inheritdoc/>
     public override ulong SeedOf(ulong seed) => seed;
 
-    /// <inheritdoc/>
-    public override Amendment? KnownBefore(Scenario scenario, int turn)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        return turn == 0
+    public override Amendment? KnownBefore(Scenario scenario, int turn) =>
+        turn == 0
             ? null
             : new Replay(
                 turn >= scenario.Calendar.Turns ? scenario.Calendar.Until : scenario.Calendar.FirstDayOf(new Turn(turn)).AddDays(-1)
             );
-    }
 }
 
 /// <summary>A simulated run, repeated up to a month and continued with new random draws.</summary>
 /// <param name="Seed">Its seed.</param>
 /// <param name="Run">Its number.</param>
-public sealed record SimulatedPath(ulong Seed, int Run) : PathOfHistory
+internal sealed record SimulatedPath(ulong Seed, int Run) : PathOfHistory
 {
     private static readonly ulong Fresh = Key.Of("fresh luck");
 
-    /// <inheritdoc/>
     public override string Name => Invariant($"run {Run}");
 
-    /// <inheritdoc/>
     public override ulong SeedOf(ulong seed) => Key.Mix(seed, Fresh);
 
-    /// <inheritdoc/>
-    public override Amendment KnownBefore(Scenario scenario, int turn)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        return new Continue(Seed, Run, scenario.Calendar.FirstDayOf(new Turn(turn)));
-    }
+    public override Amendment KnownBefore(Scenario scenario, int turn) =>
+        new Continue(Seed, Run, scenario.Calendar.FirstDayOf(new Turn(turn)));
 }

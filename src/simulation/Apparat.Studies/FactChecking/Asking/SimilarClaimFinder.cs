@@ -28,7 +28,6 @@ internal sealed class SimilarClaimFinder(ImmutableArray<JudgedClaim> claims, Fun
     /// <summary>Answers a line.</summary>
     public Answer Ask(string line, Saying? saying, DatedRecord record)
     {
-        ArgumentNullException.ThrowIfNull(line);
         var matches = claims
             .Select(c => Match(line, c))
             .OfType<ClaimMatch>()

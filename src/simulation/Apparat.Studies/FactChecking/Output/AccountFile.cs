@@ -3,12 +3,11 @@ using System.Text;
 namespace Apparat.Studies;
 
 /// <summary>Writes a popular interpretation as a file that switches off every mechanism it does not name.</summary>
-public static class AccountFile
+internal static class AccountFile
 {
     /// <summary>The file.</summary>
     public static string Of(JudgedAccount account)
     {
-        ArgumentNullException.ThrowIfNull(account);
         var text = new StringBuilder();
         text.Append("account: ").Append(account.Account.Id).Append('\n');
         if (account.Account.Of.Length > 0)

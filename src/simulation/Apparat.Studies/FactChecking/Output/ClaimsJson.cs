@@ -4,16 +4,14 @@ using System.Text.Json.Nodes;
 namespace Apparat.Studies;
 
 /// <summary>Checked claims as JSON.</summary>
-public static class ClaimsJson
+internal static class ClaimsJson
 {
     /// <summary>The version of the JSON form.</summary>
     public const string Schema = "apparat/claims/1";
 
     /// <summary>The ledger, or those of its claims that are asked for.</summary>
-    public static JsonObject Of(string title, Ledger ledger, ImmutableArray<JudgedClaim> shown, bool accounts)
-    {
-        ArgumentNullException.ThrowIfNull(ledger);
-        return new()
+    public static JsonObject Of(string title, Ledger ledger, ImmutableArray<JudgedClaim> shown, bool accounts) =>
+        new()
         {
             ["schema"] = Schema,
             ["case"] = title,
@@ -25,7 +23,6 @@ public static class ClaimsJson
             ["accounts"] = accounts ? JsonArrays.Of(ledger.Accounts, Of) : null,
             ["clashes"] = accounts ? JsonArrays.Of(ledger.Clashes, Of) : null,
         };
-    }
 
     /// <summary>Lines that were asked, answered.</summary>
     public static JsonObject Of(string title, ImmutableArray<Answer> answers) =>

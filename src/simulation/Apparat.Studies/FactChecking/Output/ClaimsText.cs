@@ -3,7 +3,7 @@ using System.Text;
 namespace Apparat.Studies;
 
 /// <summary>Checked claims as text for a terminal: the verdict first, then the facts that decide it with their sources.</summary>
-public static class ClaimsText
+internal static class ClaimsText
 {
     private const int Width = 100;
     private const int MostRows = 8;
@@ -16,8 +16,6 @@ public static class ClaimsText
     /// <param name="sources">The bibliography, to tell in full what the rows name by key.</param>
     public static string Of(string title, Ledger ledger, ImmutableArray<JudgedClaim> shown, bool accounts, ImmutableArray<Source> sources)
     {
-        ArgumentNullException.ThrowIfNull(title);
-        ArgumentNullException.ThrowIfNull(ledger);
         var text = new StringBuilder();
         Head(text, title, '=');
         Wrap(text, ClaimPhrases.Summary(ledger), "", "");

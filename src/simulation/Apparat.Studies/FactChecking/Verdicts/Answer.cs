@@ -5,7 +5,7 @@ namespace Apparat.Studies;
 /// <param name="Overlap">The part of the line's own words that the claim's wording has.</param>
 /// <param name="Opposite">True if one denies what the other says.</param>
 /// <param name="IsMeant">True if it says that claim or its opposite and nothing else: only then does the claim's verdict speak of the line.</param>
-public sealed record ClaimMatch(JudgedClaim Claim, double Overlap, bool Opposite, bool IsMeant)
+internal sealed record ClaimMatch(JudgedClaim Claim, double Overlap, bool Opposite, bool IsMeant)
 {
     /// <summary>The verdict on the line, if it means this claim or its opposite.</summary>
     public Verdict Verdict =>
@@ -22,7 +22,7 @@ public sealed record ClaimMatch(JudgedClaim Claim, double Overlap, bool Opposite
 /// <param name="Saying">What it asserts, if it can be read as an assertion; null otherwise.</param>
 /// <param name="Judged">What the record makes of the line; null if it cannot be looked up.</param>
 /// <param name="Matches">Claims of the ledger it may mean, the closest first.</param>
-public sealed record Answer(string Line, Saying? Saying, JudgedReading? Judged, ImmutableArray<ClaimMatch> Matches)
+internal sealed record Answer(string Line, Saying? Saying, JudgedReading? Judged, ImmutableArray<ClaimMatch> Matches)
 {
     /// <summary>The rows closest to the line, where the record does not decide it.</summary>
     public ImmutableArray<RecordedFact> Nearest { get; init; } = [];

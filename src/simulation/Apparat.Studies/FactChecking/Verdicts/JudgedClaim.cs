@@ -1,7 +1,7 @@
 namespace Apparat.Studies;
 
 /// <summary>The result of checking a claim.</summary>
-public enum Verdict
+internal enum Verdict
 {
     /// <summary>The record bears it out.</summary>
     Supported,
@@ -23,14 +23,11 @@ public enum Verdict
 /// <param name="Name">The way; empty if there is only one.</param>
 /// <param name="Verdict">What comes of it.</param>
 /// <param name="Parts">Its assertions, each with what the record makes of it.</param>
-public sealed record JudgedReading(string Name, Verdict Verdict, ImmutableArray<(Saying Saying, Judgement Judgement)> Parts)
+internal sealed record JudgedReading(string Name, Verdict Verdict, ImmutableArray<(Saying Saying, Judgement Judgement)> Parts)
 {
     /// <summary>Judges assertions that must all hold.</summary>
-    public static JudgedReading Of(Reading reading, DatedRecord record)
-    {
-        ArgumentNullException.ThrowIfNull(reading);
-        return Of(reading.Name, [.. reading.Sayings.Select(s => (s, s.Judge(record)))]);
-    }
+    public static JudgedReading Of(Reading reading, DatedRecord record) =>
+        Of(reading.Name, [.. reading.Sayings.Select(s => (s, s.Judge(record)))]);
 
     /// <summary>Joins assertions that are judged already and must all hold.</summary>
     public static JudgedReading Of(string name, ImmutableArray<(Saying Saying, Judgement Judgement)> parts) =>
@@ -56,7 +53,7 @@ public sealed record JudgedReading(string Name, Verdict Verdict, ImmutableArray<
 /// <param name="Claim">The claim.</param>
 /// <param name="Verdict">What comes of it.</param>
 /// <param name="Readings">The ways to understand it, each judged; for a mechanism, the facts it leans on.</param>
-public sealed record JudgedClaim(Claim Claim, Verdict Verdict, ImmutableArray<JudgedReading> Readings)
+internal sealed record JudgedClaim(Claim Claim, Verdict Verdict, ImmutableArray<JudgedReading> Readings)
 {
     /// <summary>
     /// Judges a claim. Where ways to understand it are decided differently it is contested. A mechanism is for the model, unless the record
@@ -64,7 +61,6 @@ public sealed record JudgedClaim(Claim Claim, Verdict Verdict, ImmutableArray<Ju
     /// </summary>
     public static JudgedClaim Of(Claim claim, DatedRecord record)
     {
-        ArgumentNullException.ThrowIfNull(claim);
         ImmutableArray<JudgedReading> readings = [.. claim.Readings.Select(r => JudgedReading.Of(r, record))];
         var decided = readings.Select(r => r.Verdict).Where(v => v != Verdict.NotInTheRecord).Distinct().ToList();
         var verdict =

@@ -7,7 +7,7 @@ namespace Apparat.Studies;
 /// <param name="Second">The other account, which may be the same.</param>
 /// <param name="SecondClaim">What that claims.</param>
 /// <param name="SecondSays">The assertion it excludes.</param>
-public sealed record Clash(
+internal sealed record Clash(
     PopularAccount First,
     JudgedClaim FirstClaim,
     Saying FirstSays,
@@ -25,7 +25,7 @@ public sealed record Clash(
 /// <param name="Facts">The facts it claims, judged.</param>
 /// <param name="Mechanisms">The mechanisms it names.</param>
 /// <param name="Off">The changes that take all other mechanisms of the ledger away: the account as a set of switches.</param>
-public sealed record JudgedAccount(
+internal sealed record JudgedAccount(
     PopularAccount Account,
     ImmutableArray<JudgedClaim> Facts,
     ImmutableArray<JudgedClaim> Mechanisms,
@@ -37,7 +37,7 @@ public sealed record JudgedAccount(
 /// <param name="Accounts">All accounts.</param>
 /// <param name="Clashes">Accounts that contradict one another or themselves.</param>
 /// <param name="Rows">How many rows the record has.</param>
-public sealed record Ledger(
+internal sealed record Ledger(
     ImmutableArray<JudgedClaim> Claims,
     ImmutableArray<JudgedAccount> Accounts,
     ImmutableArray<Clash> Clashes,
@@ -47,7 +47,6 @@ public sealed record Ledger(
     /// <summary>Judges every claim.</summary>
     public static Ledger Of(DatedRecord record, ImmutableArray<Claim> claims, ImmutableArray<PopularAccount> accounts)
     {
-        ArgumentNullException.ThrowIfNull(record);
         ImmutableArray<JudgedClaim> judged = [.. claims.Select(c => JudgedClaim.Of(c, record))];
         var byId = judged.ToDictionary(c => c.Claim.Id);
         ImmutableArray<JudgedAccount> read =

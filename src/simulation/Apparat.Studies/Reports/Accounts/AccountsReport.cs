@@ -3,15 +3,13 @@ using System.Globalization;
 namespace Apparat.Studies;
 
 /// <summary>The report on historians' interpretations: first the main outcome under each, then their fit to the record.</summary>
-public static class AccountsReport
+internal static class AccountsReport
 {
     /// <summary>The report.</summary>
     /// <param name="answer">The answer.</param>
     /// <param name="colophon">Program and command.</param>
-    public static Report Of(AccountsAnswer answer, string colophon)
-    {
-        ArgumentNullException.ThrowIfNull(answer);
-        return new(
+    public static Report Of(AccountsAnswer answer, string colophon) =>
+        new(
             answer.Title,
             [.. Lead(answer)],
             [
@@ -23,7 +21,6 @@ public static class AccountsReport
             ],
             [$"Seed {answer.Seed}, {Figures.Count(answer.Runs)} runs of each interpretation. {colophon}"]
         );
-    }
 
     /// <summary>The same as one section of a larger report, whose doubts stand elsewhere.</summary>
     /// <param name="answer">The answer.</param>

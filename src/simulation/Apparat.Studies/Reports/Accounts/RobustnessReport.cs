@@ -1,7 +1,7 @@
 namespace Apparat.Studies;
 
 /// <summary>The report of a robustness check.</summary>
-public static class RobustnessReport
+internal static class RobustnessReport
 {
     /// <summary>The report.</summary>
     /// <param name="answer">The answer.</param>
@@ -9,7 +9,6 @@ public static class RobustnessReport
     /// <param name="heading">What the rows are.</param>
     public static Report Of(RobustnessAnswer answer, string colophon, string heading = "One design choice changed at a time")
     {
-        ArgumentNullException.ThrowIfNull(answer);
         var warnings = Caution.AllFor(answer);
         return new(
             answer.Title,

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace Apparat.Studies;
 
 /// <summary>A table of cards as JSON, to be kept, embedded and read back. Counts only: every number on a page can be made from it again.</summary>
-public static class CardJson
+internal static class CardJson
 {
     /// <summary>The name and version of its form.</summary>
     public const string Schema = "apparat/cards/1";
@@ -14,10 +14,8 @@ public static class CardJson
     /// <param name="table">The table.</param>
     /// <param name="program">Name and versions of the program.</param>
     /// <param name="command">The command that gives it again.</param>
-    public static JsonObject Of(CardTable table, string program, string command)
-    {
-        ArgumentNullException.ThrowIfNull(table);
-        return new()
+    public static JsonObject Of(CardTable table, string program, string command) =>
+        new()
         {
             ["schema"] = Schema,
             ["program"] = program,
@@ -67,13 +65,11 @@ public static class CardJson
                 ["alone"] = Counts(p.Alone),
             }),
         };
-    }
 
     /// <summary>Reads a table back for a scenario whose cards and stages have the same names and reference versions.</summary>
     /// <exception cref="FormatException">It is no such table, or of other cards.</exception>
     public static CardTable Read(string text, Scenario scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         try
         {
             return Read(JsonNode.Parse(text)!.AsObject(), scenario);

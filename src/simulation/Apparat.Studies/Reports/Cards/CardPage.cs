@@ -7,7 +7,7 @@ namespace Apparat.Studies;
 /// Cards as one page that needs nothing else: switches over a table that the page carries, two cards compared, the essay plan
 /// and a lesson. Without scripting every number is still there as a table. With <c>#plan</c> or <c>#lesson</c> in its address it prints that sheet alone.
 /// </summary>
-public static class CardPage
+internal static class CardPage
 {
     /// <summary>Makes the page.</summary>
     /// <param name="table">The settings simulated; with all of them every switch has an answer.</param>
@@ -27,11 +27,7 @@ public static class CardPage
         ImmutableArray<string> colophon,
         LessonMaterial lesson,
         ImmutableDictionary<string, string>? provisions
-    )
-    {
-        ArgumentNullException.ThrowIfNull(table);
-        return new Writer(new CardResultsWording(table, provisions ?? []), lesson).Page(colophon);
-    }
+    ) => new Writer(new CardResultsWording(table, provisions ?? []), lesson).Page(colophon);
 
     private sealed class Writer(CardResultsWording t, LessonMaterial lesson)
     {

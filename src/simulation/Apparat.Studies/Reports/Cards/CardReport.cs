@@ -1,7 +1,7 @@
 namespace Apparat.Studies;
 
 /// <summary>Cards as a report of tables, for a screen.</summary>
-public static class CardReport
+internal static class CardReport
 {
     private static readonly string ScopeId = new ScopeOfTheQuestion().Id;
 
@@ -11,7 +11,6 @@ public static class CardReport
     /// <param name="provisions">The provisions of the charter in words; by their numbers unless given.</param>
     public static Report Of(CardTable table, ImmutableArray<string> colophon, ImmutableDictionary<string, string>? provisions = null)
     {
-        ArgumentNullException.ThrowIfNull(table);
         var t = new CardResultsWording(table, provisions ?? []);
         return new(
             table.Scenario.Question!.Text,
@@ -48,7 +47,6 @@ public static class CardReport
         ImmutableDictionary<string, string>? provisions = null
     )
     {
-        ArgumentNullException.ThrowIfNull(table);
         var t = new CardResultsWording(table, provisions ?? []);
         var pair = table.Pair(first, second) ?? throw new ArgumentException("These two cards were not simulated.", nameof(second));
         return new(

@@ -62,9 +62,8 @@ public static class ChronicleText
     }
 
     /// <summary>Schema <c>apparat/chronicle/1</c>.</summary>
-    public static JsonObject ToJson(Chronicle chronicle)
+    internal static JsonObject ToJson(Chronicle chronicle)
     {
-        ArgumentNullException.ThrowIfNull(chronicle);
         var trace = chronicle.Trace;
         return new JsonObject
         {

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Apparat.Studies;
 
 /// <summary>Why one named person voted as they did, in plain words.</summary>
-public sealed class VoteExplanation
+internal sealed class VoteExplanation
 {
     private const int MostMotives = 3;
 
@@ -39,7 +39,6 @@ public sealed class VoteExplanation
     /// <summary>Explains every vote of a person in a run from <see cref="Histories.TellWithMotives"/>.</summary>
     public static ImmutableArray<VoteExplanation> Of(Trace trace, PersonId voter)
     {
-        ArgumentNullException.ThrowIfNull(trace);
         var phrases = new TraceEntryWording(trace);
         return
         [

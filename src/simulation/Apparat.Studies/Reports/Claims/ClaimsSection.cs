@@ -1,20 +1,14 @@
-using System.ComponentModel;
-
 namespace Apparat.Studies;
 
 /// <summary>A ledger of claims as a part of a report: verdicts in a table, the rows behind each folded away, and the popular accounts.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ClaimsSection
+internal static class ClaimsSection
 {
     /// <summary>The section.</summary>
     /// <param name="ledger">The ledger.</param>
     /// <param name="popular">Its popular accounts simulated as models; null if they were not.</param>
     /// <param name="words">Puts what their model calls by short names into a report's own words; as it is unless given.</param>
-    public static Section Of(Ledger ledger, PopularAnswer? popular = null, Func<string, string>? words = null)
-    {
-        ArgumentNullException.ThrowIfNull(ledger);
-        return new("claims", "Published claims, checked against the record", [.. Blocks(ledger, popular, words)]);
-    }
+    public static Section Of(Ledger ledger, PopularAnswer? popular = null, Func<string, string>? words = null) =>
+        new("claims", "Published claims, checked against the record", [.. Blocks(ledger, popular, words)]);
 
     private static IEnumerable<ReportBlock> Blocks(Ledger ledger, PopularAnswer? popular, Func<string, string>? words)
     {

@@ -1,17 +1,14 @@
 namespace Apparat.Studies;
 
 /// <summary>Popular accounts, each as a set of facts and as a model, and those that cannot both be true.</summary>
-public static class PopularReport
+internal static class PopularReport
 {
     /// <summary>The report.</summary>
     /// <param name="ledger">The ledger the accounts are of.</param>
     /// <param name="answer">The accounts simulated.</param>
     /// <param name="colophon">Program and command.</param>
-    public static Report Of(Ledger ledger, PopularAnswer answer, string colophon)
-    {
-        ArgumentNullException.ThrowIfNull(ledger);
-        ArgumentNullException.ThrowIfNull(answer);
-        return new(
+    public static Report Of(Ledger ledger, PopularAnswer answer, string colophon) =>
+        new(
             answer.Title,
             [
                 $"{Figures.Count(answer.Accounts.Length)} popular interpretations, each tested twice: on the facts it claims, and as a model. In the full model, it happens {Figures.InHundredNamed(answer.Model)}.",
@@ -19,7 +16,6 @@ public static class PopularReport
             [new("popular", "Facts and models", [.. Blocks(ledger, answer)]), .. CautionsSection.Of(Caution.AllFor(answer))],
             [$"Seed {answer.Seed}. {colophon}"]
         );
-    }
 
     /// <summary>The accounts in a table, their passports, and the clashes.</summary>
     /// <param name="ledger">The ledger the accounts are of.</param>

@@ -1,7 +1,7 @@
 namespace Apparat.Studies;
 
 /// <summary>What a change would have done to an outcome, as a report.</summary>
-public static class ComparisonReport
+internal static class ComparisonReport
 {
     /// <summary>How normal the change is taken to be where nobody says: as normal as not.</summary>
     public const double EvenOdds = 0.5;
@@ -13,7 +13,6 @@ public static class ComparisonReport
     /// <param name="colophon">Program and command.</param>
     public static Report Of(string scenario, CounterfactualAnswer answer, AttackTable? attack, string colophon)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         var (d, c) = (answer.Difference, answer.Comparison);
         var n = d.Necessity;
         var (effectSize, strength) = CausalJudgement.Of(d.Counts, EvenOdds);

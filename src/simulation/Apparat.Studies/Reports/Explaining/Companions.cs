@@ -1,7 +1,7 @@
 namespace Apparat.Studies;
 
 /// <summary>Additional results in a full report. Each is absent if it was not requested or not finished.</summary>
-public sealed record Companions
+internal sealed record Companions
 {
     /// <summary>When it was decided.</summary>
     public Decided? Decided { get; init; }

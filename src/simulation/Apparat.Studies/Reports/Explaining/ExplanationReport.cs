@@ -68,7 +68,7 @@ public static class ExplanationReport
     }
 
     /// <summary>The model's answer in one paragraph, sentence by sentence.</summary>
-    public static IEnumerable<string> Opening(Explanation answer) =>
+    internal static IEnumerable<string> Opening(Explanation answer) =>
         LeadSentences.Opening(new ExplanationWording(answer, new Frame("", "", [])));
 
     private static Section OfComparisons(ExplanationWording t)

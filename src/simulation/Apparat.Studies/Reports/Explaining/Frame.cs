@@ -7,19 +7,19 @@ namespace Apparat.Reporting;
 public sealed record Frame(string Program, string Command, ImmutableDictionary<string, string> Provisions)
 {
     /// <summary>What is claimed of the case, judged; null if nothing is.</summary>
-    public Ledger? Claims { get; init; }
+    internal Ledger? Claims { get; init; }
 
     /// <summary>The divisions of the record; none if it has no such file.</summary>
-    public ImmutableArray<RecordedDivision> Divisions { get; init; } = [];
+    internal ImmutableArray<RecordedDivision> Divisions { get; init; } = [];
 
     /// <summary>The recount of the scenario's recorded votes, with which the answer opens; null if it has none.</summary>
-    public Report? Recount { get; init; }
+    internal Report? Recount { get; init; }
 
     /// <summary>What one would have to believe about those votes; null if that was not worked out.</summary>
     internal Report? Beliefs { get; init; }
 
     /// <summary>The answers beside the explanation; null if they were not asked for.</summary>
-    public Companions? Companions { get; init; }
+    internal Companions? Companions { get; init; }
 
     /// <summary>The scenario as it was named on the command line; empty if nobody named it.</summary>
     public string Named { get; init; } = "";

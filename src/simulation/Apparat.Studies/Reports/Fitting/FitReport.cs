@@ -3,26 +3,22 @@ using static Apparat.Studies.FitWording;
 namespace Apparat.Studies;
 
 /// <summary>The report of a fit. A failed check takes the place of the fitted answer.</summary>
-public static class FitReport
+internal static class FitReport
 {
     private const int MostNamed = 3;
 
     /// <summary>The fit of a scenario.</summary>
-    public static Report Of(FitResult fit, string scenario, string colophon)
-    {
-        ArgumentNullException.ThrowIfNull(fit);
-        return new(
+    public static Report Of(FitResult fit, string scenario, string colophon) =>
+        new(
             $"{scenario}: fitted to the record up to {Figures.Day(fit.Until)}",
             [Verdict(fit), Method(fit)],
             [.. Sections(fit)],
             [colophon]
         );
-    }
 
     /// <summary>The fit of a table of simulations.</summary>
     public static Report Of(TableFit fit, string table, string colophon)
     {
-        ArgumentNullException.ThrowIfNull(fit);
         var parameters = new Table(
             "",
             [new("parameter"), new("mean", true), new("variance", true), new("median (central 90%)", true)],

@@ -4,15 +4,13 @@ using System.Text.Json.Nodes;
 namespace Apparat.Studies;
 
 /// <summary>Forecasts for machines.</summary>
-public static class ForecastJson
+internal static class ForecastJson
 {
     private static readonly int[] Percentiles = [5, 10, 25, 50, 75, 90, 95];
 
     /// <summary>Those of one scenario.</summary>
-    public static JsonObject Of(string name, ForecastAnswer answer)
-    {
-        ArgumentNullException.ThrowIfNull(answer);
-        return new()
+    public static JsonObject Of(string name, ForecastAnswer answer) =>
+        new()
         {
             ["scenario"] = name,
             ["runs"] = answer.Runs,
@@ -27,7 +25,6 @@ public static class ForecastJson
                 }),
             ]),
         };
-    }
 
     private static JsonObject Of(Prediction p)
     {

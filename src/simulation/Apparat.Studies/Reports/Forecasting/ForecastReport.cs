@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Apparat.Studies;
 
 /// <summary>Forecasts next to what happened.</summary>
-public static class ForecastReport
+internal static class ForecastReport
 {
     private const int ShortestSeries = 3;
 
@@ -15,7 +15,6 @@ public static class ForecastReport
     /// <summary>The report of one scenario.</summary>
     public static Report Of(ForecastAnswer answer, string colophon)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         var sources = answer.Predictions.Select(p => p.Target.Source).Where(s => s.Length > 0).Distinct().ToImmutableArray();
         Section[] sections =
         [

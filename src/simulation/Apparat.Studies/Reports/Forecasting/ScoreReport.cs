@@ -4,12 +4,11 @@ using System.Text.Json.Nodes;
 namespace Apparat.Studies;
 
 /// <summary>The scores of a table of probabilities.</summary>
-public static class ScoreReport
+internal static class ScoreReport
 {
     /// <summary>For people.</summary>
     public static Report Of(ProbabilityScores scores, string colophon)
     {
-        ArgumentNullException.ThrowIfNull(scores);
         var table = new Table(
             $"Number of forecasts: {Figures.Count(scores.Count)}",
             [new("score"), new("value", IsNumber: true), new("meaning")],
@@ -33,10 +32,8 @@ public static class ScoreReport
     }
 
     /// <summary>For machines.</summary>
-    public static JsonObject Json(ProbabilityScores scores)
-    {
-        ArgumentNullException.ThrowIfNull(scores);
-        return new()
+    public static JsonObject Json(ProbabilityScores scores) =>
+        new()
         {
             ["schema"] = "apparat/score/1",
             ["forecasts"] = scores.Count,
@@ -46,7 +43,6 @@ public static class ScoreReport
             ["uncertainty"] = scores.Uncertainty,
             ["log_score"] = double.IsFinite(scores.Log) ? scores.Log : null,
         };
-    }
 
     private static string Finding(ProbabilityScores scores)
     {

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Apparat.Studies;
 
 /// <summary>Reports on who was responsible for a vote.</summary>
-public static class ResponsibilityReport
+internal static class ResponsibilityReport
 {
     private const string Limits =
         "The degree of responsibility is 1 for a voter who decided the result alone. If two others would also have had to vote differently, it is 1/3, and so on (Chockler and Halpern 2004). Only the votes count here, not who proposed the motion or chose the voters. The last columns say whether the vote is a cause by two definitions: Halpern and Pearl (2005) and Halpern (2015).";
@@ -18,8 +18,6 @@ public static class ResponsibilityReport
     /// <param name="frame">What the report says of itself.</param>
     public static Report OfRecord(string title, IReadOnlyList<RecordedDivision> divisions, Func<int, int> needed, string rule, Frame frame)
     {
-        ArgumentNullException.ThrowIfNull(divisions);
-        ArgumentNullException.ThrowIfNull(frame);
         var known = divisions.Select(d => (Division: d, Answerability: d.Answerability(needed))).ToList();
         var counted = known.Where(k => k.Answerability is not null).ToList();
         var silent = known.Where(k => k.Answerability is null).Select(k => k.Division).ToList();
@@ -92,8 +90,6 @@ public static class ResponsibilityReport
     /// <summary>One division of a record.</summary>
     public static Report OfRecorded(RecordedDivision division, Func<int, int> needed, string rule, Frame frame)
     {
-        ArgumentNullException.ThrowIfNull(division);
-        ArgumentNullException.ThrowIfNull(frame);
         var verdict = division.Answerability(needed);
         return new Report(
             $"{DateText.Iso(division.Date)}, {division.Body}: {division.Question}",
@@ -128,11 +124,8 @@ public static class ResponsibilityReport
     }
 
     /// <summary>All divisions of a simulated run.</summary>
-    public static Report OfHistory(string title, int run, IReadOnlyList<SimulatedDivision> divisions, Frame frame)
-    {
-        ArgumentNullException.ThrowIfNull(divisions);
-        ArgumentNullException.ThrowIfNull(frame);
-        return new Report(
+    public static Report OfHistory(string title, int run, IReadOnlyList<SimulatedDivision> divisions, Frame frame) =>
+        new Report(
             $"{title}: who was responsible for each vote of run {run}",
             [
                 divisions.Count == 0
@@ -171,20 +164,15 @@ public static class ResponsibilityReport
             ],
             Close(frame)
         );
-    }
 
     /// <summary>One division of a simulated run.</summary>
-    public static Report OfSimulated(int run, SimulatedDivision division, Frame frame)
-    {
-        ArgumentNullException.ThrowIfNull(division);
-        ArgumentNullException.ThrowIfNull(frame);
-        return new Report(
+    public static Report OfSimulated(int run, SimulatedDivision division, Frame frame) =>
+        new Report(
             $"Run {run}, vote {division.Number}, {Figures.Month(division.Day)}",
             [Finding(division.Answerability), division.Text],
             [Voters(division.Answerability), Passports.Section([PassportOf(division.Text, division.Answerability)])],
             Close(frame)
         );
-    }
 
     private static Section Voters(Answerability verdict)
     {
@@ -238,11 +226,8 @@ public static class ResponsibilityReport
     }
 
     /// <summary>The exact terms of the question of who was responsible for a vote.</summary>
-    public static Passport PassportOf(string division, Answerability verdict)
-    {
-        ArgumentNullException.ThrowIfNull(verdict);
-        return Passport.OfVote(division, verdict.IsCarried, verdict.Needed);
-    }
+    public static Passport PassportOf(string division, Answerability verdict) =>
+        Passport.OfVote(division, verdict.IsCarried, verdict.Needed);
 
     private static string Finding(IReadOnlyList<(string Which, Answerability Verdict)> votes)
     {

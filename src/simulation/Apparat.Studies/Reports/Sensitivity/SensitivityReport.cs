@@ -3,27 +3,23 @@ using System.Text.Json.Nodes;
 namespace Apparat.Studies;
 
 /// <summary>The report of a sensitivity analysis.</summary>
-public static class SensitivityReport
+internal static class SensitivityReport
 {
     private const int ShortList = 12;
     private const double Noticeable = 0.001;
 
     /// <summary>For people.</summary>
-    public static Report Of(SensitivityAnswer answer, string colophon)
-    {
-        ArgumentNullException.ThrowIfNull(answer);
-        return new(
+    public static Report Of(SensitivityAnswer answer, string colophon) =>
+        new(
             answer.Sentence is { } sentence ? $"What decides whether {sentence}?" : $"What does {answer.Result.Name} depend on?",
             [.. Lead(answer)],
             [new("inputs", "The inputs", [.. Blocks(answer)])],
             [colophon]
         );
-    }
 
     /// <summary>For machines.</summary>
     public static JsonObject Json(SensitivityAnswer answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         var indices = answer.Indices;
         return new()
         {

@@ -3,7 +3,7 @@ namespace Apparat.Studies;
 /// <summary>
 /// The office-or-person report: who wins with whom in the office, the split into effects, and one person in other offices.
 /// </summary>
-public static class SubstitutionReport
+internal static class SubstitutionReport
 {
     /// <summary>The first sentence on a scenario whose real seats would give the office back to its holder; else empty.</summary>
     internal static string OnTheStart(Scenario scenario) =>
@@ -12,11 +12,8 @@ public static class SubstitutionReport
             : "";
 
     /// <summary>The report of a substitution.</summary>
-    public static Report Of(Substitution answer, Frame frame)
-    {
-        ArgumentNullException.ThrowIfNull(answer);
-        ArgumentNullException.ThrowIfNull(frame);
-        return new Report(
+    public static Report Of(Substitution answer, Frame frame) =>
+        new Report(
             answer.Title,
             [.. Lead(answer)],
             [
@@ -42,7 +39,6 @@ public static class SubstitutionReport
                 $"Scenario \"{answer.Scenario.Name}\"{(answer.Scenario.Digest.Length > 0 ? $", digest {answer.Scenario.Digest}" : "")}.",
             ]
         );
-    }
 
     private static IEnumerable<string> Lead(Substitution a)
     {

@@ -1,7 +1,7 @@
 namespace Apparat.Studies;
 
 /// <summary>The report on when an outcome was decided.</summary>
-public static class DecidedReport
+internal static class DecidedReport
 {
     private const double Settled = 0.9;
     private const int MostActs = 6;
@@ -11,12 +11,8 @@ public static class DecidedReport
     /// <param name="acts">What happened in the months of the turning points.</param>
     /// <param name="moves">Which moves were searched, in words.</param>
     /// <param name="frame">What it says of itself.</param>
-    public static Report Of(Decided answer, IReadOnlyDictionary<Turn, ImmutableArray<string>> acts, string moves, Frame frame)
-    {
-        ArgumentNullException.ThrowIfNull(answer);
-        ArgumentNullException.ThrowIfNull(acts);
-        ArgumentNullException.ThrowIfNull(frame);
-        return new Report(
+    public static Report Of(Decided answer, IReadOnlyDictionary<Turn, ImmutableArray<string>> acts, string moves, Frame frame) =>
+        new Report(
             answer.Title,
             [.. Lead(answer)],
             [
@@ -43,7 +39,6 @@ public static class DecidedReport
                 ),
             ]
         );
-    }
 
     /// <summary>The same as one section of a larger report, whose doubts stand elsewhere.</summary>
     /// <param name="answer">The answer.</param>
@@ -103,7 +98,6 @@ public static class DecidedReport
     /// <summary>The largest turn in a sentence, or that no month stands out; null if none was looked at.</summary>
     public static string? Turn(Decided answer)
     {
-        ArgumentNullException.ThrowIfNull(answer);
         var (before, others) = answer.BroughtAbout is null ? ("", answer.Measured) : (" before that", answer.Measured - 1);
         return answer.Largest is { } largest
                 ? $"The biggest turning point{before} is {DateText.MonthOf(largest.Day)}: what happened in that month {(largest.Jump.Change.Value < 0 ? "lowers" : "raises")} the chance by {Figures.OfHundred(Figures.Size(largest.Jump.Change))}."

@@ -9,7 +9,7 @@ namespace Apparat.Linting;
 /// <param name="SharedWith">For each class, coalitions in which one given member is critical, by how many are critical in it.</param>
 /// <param name="Kinds">Minimal winning coalitions as counts per class, the first few of them in order of size.</param>
 /// <param name="KindsInAll">How many kinds there are.</param>
-public sealed record CoalitionCensus(
+internal sealed record CoalitionCensus(
     SwingCounts Swings,
     ImmutableArray<BigInteger> Minimal,
     ImmutableArray<ImmutableArray<BigInteger>> MinimalWith,

@@ -4,7 +4,7 @@ namespace Apparat.Linting;
 /// <param name="Swings">The three numbers a class, each with its 95% empirical Bernstein interval.</param>
 /// <param name="Samples">Pairs of an order and its reverse.</param>
 /// <param name="WidestHalfWidth">Half the width of the widest of all intervals.</param>
-public sealed record SampledSwings(Swings<Interval> Swings, long Samples, double WidestHalfWidth);
+internal sealed record SampledSwings(Swings<Interval> Swings, long Samples, double WidestHalfWidth);
 
 /// <summary>
 /// Any game and any number of players: random orders of all, each with its reverse (antithetic). In each order every player, not only the

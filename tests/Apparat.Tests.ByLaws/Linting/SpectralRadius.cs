@@ -1,17 +1,16 @@
-namespace Apparat.Linting;
+namespace Apparat.Tests;
 
 /// <summary>Largest eigenvalue in modulus of the selection matrix without its roots: below 1 exactly if every node has outside influence.</summary>
 /// <remarks>
 /// Findings do not report it, because loop strengths say the same for each body. It is a cross-check of the selection matrix.
 /// </remarks>
-public static class SpectralRadius
+internal static class SpectralRadius
 {
     private const int Squarings = 60;
 
     /// <summary>The spectral radius, in [0,1]; to about 1e-13.</summary>
     public static double Of(SelectionMatrix matrix)
     {
-        ArgumentNullException.ThrowIfNull(matrix);
         var q = Inside(matrix);
         // Gelfand: the 2^m-th root of the norm of Q^(2^m); each square is scaled back to norm 1 and the logarithm kept.
         var logarithm = 0.0;

@@ -1,7 +1,6 @@
-using System.ComponentModel;
 using System.Numerics;
 
-namespace Apparat.Studies;
+namespace Apparat.Tests;
 
 /// <summary>
 /// Actual causes of "the effect has the value it has" in a structural model, by search over all witnesses (Halpern 2016).
@@ -10,8 +9,7 @@ namespace Apparat.Studies;
 /// </summary>
 /// <param name="model">The model.</param>
 /// <param name="effect">The variable whose value is to be explained.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ActualCause(StructuralModel model, int effect)
+internal sealed class ActualCause(StructuralModel model, int effect)
 {
     private readonly uint _actual = model.Actual;
     private readonly uint _all = (1u << model.Count) - 1;

@@ -1,11 +1,13 @@
-namespace Apparat.Studies;
+using System.Collections.Immutable;
+
+namespace Apparat.Tests;
 
 /// <summary>How a variable follows from those declared before it.</summary>
-public delegate bool Mechanism(ReadOnlySpan<bool> values);
+internal delegate bool StructuralEquation(ReadOnlySpan<bool> values);
 
 /// <summary>A small structural model of yes-or-no variables, each following from those before it; a variable without causes is a constant.</summary>
 /// <param name="Variables">Names and mechanisms, causes first; at most 20.</param>
-public sealed record StructuralModel(ImmutableArray<(string Name, Mechanism Mechanism)> Variables)
+internal sealed record StructuralModel(ImmutableArray<(string Name, StructuralEquation StructuralEquation)> Variables)
 {
     /// <summary>How many variables there are.</summary>
     public int Count => Variables.Length;
@@ -32,7 +34,7 @@ public sealed record StructuralModel(ImmutableArray<(string Name, Mechanism Mech
     public void Solve(uint set, uint to, Span<bool> values)
     {
         for (var i = 0; i < Count; i++)
-            values[i] = (set >> i & 1) != 0 ? (to >> i & 1) != 0 : Variables[i].Mechanism(values[..i]);
+            values[i] = (set >> i & 1) != 0 ? (to >> i & 1) != 0 : Variables[i].StructuralEquation(values[..i]);
     }
 
     /// <summary>The actual values, one bit per variable.</summary>
