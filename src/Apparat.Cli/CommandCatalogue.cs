@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary>A command with its group and its line in help. The short help lists only the common ones, below its three examples.</summary>

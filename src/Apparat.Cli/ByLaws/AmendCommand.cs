@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -82,7 +81,7 @@ internal sealed class AmendCommand(Terminal terminal)
                     );
                 AmendReport report;
                 using (var teller = new PercentProgressDisplay(terminal))
-                    report = Amend.Report(scenario, id, goal, parse.GetValue(most), progress: teller, cancel: cancel);
+                    report = RemedySearch.Report(scenario, id, goal, parse.GetValue(most), progress: teller, cancel: cancel);
                 var answers = report.Answers;
                 if (parse.GetValue(json))
                     terminal.Write(ToJson(scenario, report));

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat ask</c>: the answer to a member's question, with its arithmetic and its clause. A case answers from its record.</summary>

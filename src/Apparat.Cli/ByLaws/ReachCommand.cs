@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat reach</c>: whether somebody can come to hold an office under the rules, and how.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat rules</c>: the rules of a document on one page, and the user's answers where Apparat is not sure.</summary>

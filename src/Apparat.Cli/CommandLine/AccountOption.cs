@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>--account</c>: uses a historian's interpretation instead of the scenario, in every command that simulates.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary>Asks the user how to read an ambiguous file, on a terminal only.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat accounts</c>: compares historians' interpretations with one another and with the record.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat claims</c>: what is claimed of a case, checked against its dated record.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat recount</c>: recorded votes, counted again without the new members.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat robustness</c>: the main outcome under every modelling choice that could have been made otherwise.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat score</c>: proper scores of probabilities from anywhere.</summary>

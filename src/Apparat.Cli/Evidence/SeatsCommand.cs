@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat seats</c>: who appointed how many, when that can be a majority, and what would stop it.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat sensitivity</c>: Sobol indices of a scenario, or of a table from any other model.</summary>

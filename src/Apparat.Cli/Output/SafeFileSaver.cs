@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.CommandLine.Parsing;
 
 namespace Apparat.Cli;
@@ -46,7 +45,6 @@ internal sealed class SafeFileSaver(Terminal terminal)
     }
 
     /// <summary>Settles, before anything is simulated, whether a file may be written.</summary>
-    /// <param name="file">The file.</param>
     /// <param name="force">Whether a file that is there may be replaced.</param>
     /// <param name="own">Whether it is a page whose name nobody chose, and which can take another.</param>
     /// <exception cref="UsageException">There is such a file and it may not be replaced.</exception>

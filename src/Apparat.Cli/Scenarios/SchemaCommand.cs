@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat schema</c>: the JSON Schema of scenario files, for editors.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat tell</c>: one run as a dated chronicle.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary>The export options of <c>apparat explain</c>, and the files that they write.</summary>
@@ -43,14 +41,11 @@ internal sealed class ExplainExportOptions(Terminal terminal)
 
     /// <summary>Writes what was asked for; what needs a browser is left out once the command is cancelled.</summary>
     /// <param name="parse">The command line.</param>
-    /// <param name="report">The report.</param>
     /// <param name="scenario">What it is about.</param>
     /// <param name="contributions">Those of the factors, run by run.</param>
-    /// <param name="page">The page.</param>
     /// <param name="files">Writes them.</param>
     /// <param name="force">Whether files may be replaced.</param>
     /// <param name="now">Told what is being written, where it takes long.</param>
-    /// <param name="cancel">Ends the printing.</param>
     public async Task Write(
         ParseResult parse,
         Report report,

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat lint</c>: what can be known of charters without playing anything, in as many forms as asked for.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat completion bash</c>: the script with which a shell completes commands, options and scenarios.</summary>

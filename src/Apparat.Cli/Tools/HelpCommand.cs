@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat help CAP002</c>: a rule explained with an example and its source; <c>apparat help run</c>: what <c>run --help</c> says; <c>apparat help codes</c>: all rules.</summary>

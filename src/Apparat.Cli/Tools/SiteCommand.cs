@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat site</c>: writes the web site to a folder.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary>How a game is named on the command line; <c>power</c> and <c>coalitions</c> share it.</summary>

@@ -19,7 +19,7 @@ internal static class Import
         IDocumentPrograms? programs = null,
         IProgress<double>? progress = null,
         CancellationToken cancel = default
-    ) => ReadRules(ImportedDocument.Of(DocumentReader.ReadAll(files, programs, progress, cancel)), cancel);
+    ) => ReadRules(ImportedDocument.Of(DocumentReader.ReadAll(files, programs, progress, cancel: cancel)), cancel);
 
     /// <summary>A usable scenario. A reading that it cannot take leaves its sentence open, with the reason.</summary>
     /// <exception cref="ScenarioException">A choice cannot be used, such as a law that does not exist.</exception>

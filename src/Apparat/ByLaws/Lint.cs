@@ -12,16 +12,9 @@ internal sealed record LintRequest(string File, ScenarioDraft? Draft = null)
 /// <summary>Finds weak points in the rules of a scenario or a document, without simulating.</summary>
 public static class Lint
 {
-    /// <summary>Everything the rules find in the charter of a scenario.</summary>
-    public static LintResult Run(Scenario scenario)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        return CharterLinter.Lint(Context(scenario));
-    }
-
     /// <summary>Everything the rules find in the charter of a scenario, unless it is stopped.</summary>
     /// <exception cref="OperationCanceledException">It was stopped.</exception>
-    public static LintResult Run(Scenario scenario, CancellationToken cancel)
+    public static LintResult Run(Scenario scenario, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(scenario);
         return CharterLinter.Lint(new LintContextFactory(scenario).Of(scenario, cancel));

@@ -36,24 +36,6 @@ internal sealed record Proposal(
     /// <summary>The changes for which a redline has no mark. They can be found only if the current rules came with it.</summary>
     internal ImmutableArray<PassageChange> Unmarked { get; init; } = [];
 
-    /// <summary>Reads the current rules and a proposal. A redline holds both versions, so with one <paramref name="current"/> may be empty.</summary>
-    /// <exception cref="DocumentException">A file cannot be read, or the proposal does not give both versions.</exception>
-    public static Proposal Read(
-        IReadOnlyList<DocumentSource> current,
-        IReadOnlyList<DocumentSource> proposed,
-        IDocumentPrograms? programs = null,
-        IProgress<double>? progress = null,
-        CancellationToken cancel = default
-    )
-    {
-        var proposal = ReadSentences(current, proposed, programs, progress, cancel);
-        return proposal with
-        {
-            Current = Import.ReadRules(proposal.Current, cancel),
-            Proposed = Import.ReadRules(proposal.Proposed, cancel),
-        };
-    }
-
     /// <summary>Reads a proposal in any language and without the built-in reader, since a language model may have given the rules.</summary>
     internal static Proposal ReadSentences(
         IReadOnlyList<DocumentSource> current,

@@ -7,7 +7,6 @@ internal static class Reach
     /// <param name="scenario">The charter and who holds what on the first day.</param>
     /// <param name="question">What is asked.</param>
     /// <param name="withCuts">False for the answer alone.</param>
-    /// <param name="cancel">Stops the search.</param>
     /// <exception cref="ArgumentException">The organ cannot be asked about, or not like that.</exception>
     public static ReachAnswer Ask(Scenario scenario, ReachQuestion question, bool withCuts = true, CancellationToken cancel = default) =>
         Reachability.Of(Lint.Context(scenario), scenario.Cast, question, withCuts, cancel);
@@ -15,7 +14,6 @@ internal static class Reach
     /// <summary>The route of the person who needs the fewest steps, and the number of steps for everyone.</summary>
     /// <param name="scenario">The charter and who holds what on the first day.</param>
     /// <param name="question">What is asked; whom it is asked about does not count.</param>
-    /// <param name="cancel">Stops the search.</param>
     /// <exception cref="ArgumentException">The organ cannot be asked about, or everybody sits there already.</exception>
     public static ReachAnswer Anyone(Scenario scenario, ReachQuestion question, CancellationToken cancel = default)
     {

@@ -4,9 +4,7 @@ namespace Apparat;
 internal static class Review
 {
     /// <summary>The review, without motions. It costs one run of the linter.</summary>
-    /// <param name="scenario">The scenario.</param>
     /// <param name="source">The document it was drafted from; null to use what the scenario keeps of it.</param>
-    /// <param name="cancel">Stops the work.</param>
     public static ByLawReview Of(Scenario scenario, ReviewSource? source = null, CancellationToken cancel = default) =>
         ReviewWriter.Write(new ReviewContext(scenario, source, cancel), _ => true);
 
@@ -18,7 +16,7 @@ internal static class Review
         CancellationToken cancel = default
     ) => [.. new MotionDrafter(new ReviewContext(scenario, source, cancel)).Against(point)];
 
-    /// <summary>A review with the best motion for each of its first <see cref="Amend.MostFindings"/> weak points.</summary>
+    /// <summary>A review with the best motion for each of its first <see cref="RemedySearch.MostFindings"/> weak points.</summary>
     public static ByLawReview WithMotions(
         Scenario scenario,
         ReviewSource? source,

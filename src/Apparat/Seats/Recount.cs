@@ -74,7 +74,6 @@ public sealed class Recount
     /// <param name="name">A file, a folder or a scenario.</param>
     /// <param name="choices">What the user says about the votes.</param>
     /// <param name="members">A file to take as members.csv.</param>
-    /// <param name="cancel">Ends the reading.</param>
     /// <exception cref="VoteChoiceException">A choice does not fit the votes.</exception>
     internal static Recount Load(string name, VoteReadingOptions choices, string? members, CancellationToken cancel)
     {

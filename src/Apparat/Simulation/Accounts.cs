@@ -1,7 +1,6 @@
 namespace Apparat;
 
 /// <summary>A historian's interpretation with the full model that it changes, ready to simulate.</summary>
-/// <param name="Account">The account.</param>
 /// <param name="Model">The full model.</param>
 /// <param name="ModelFile">The file of the full model.</param>
 internal sealed record LoadedAccount(Account Account, Scenario Model, string ModelFile)
@@ -115,7 +114,6 @@ internal static class Accounts
     /// <summary>Compares accounts of one run: the main outcome under each, what moved it, and how each fits the record.</summary>
     /// <param name="scenario">The scenario, as <see cref="ScenarioFile.Find"/> takes it.</param>
     /// <param name="more">Accounts beside those in its folder: paths of files.</param>
-    /// <param name="seed">The seed.</param>
     /// <param name="runs">Runs of each account.</param>
     /// <param name="runner">Runs the simulations; null for the threads of this machine.</param>
     /// <param name="progress">Receives progress.</param>

@@ -92,13 +92,8 @@ internal sealed class Claims
         return new(read.Scenario!, claims, asOf, [.. mine], open);
     }
 
-    /// <summary>The ledger a case keeps, judged; null if it keeps none, or if the scenario comes from standard input.</summary>
-    /// <exception cref="FileNotFoundException">There is no such scenario.</exception>
-    /// <exception cref="ScenarioException">The scenario, the record or the ledger has errors.</exception>
-    public static Ledger? Of(string scenario) => Of(scenario, null);
-
     /// <summary>The record of a scenario that may have been read already.</summary>
-    internal static Ledger? Of(string scenario, ReadResult? read) => Kept(scenario, read)?.Ledger;
+    internal static Ledger? Of(string scenario, ReadResult? read = null) => Kept(scenario, read)?.Ledger;
 
     /// <summary>The claims of a case that keeps a ledger; else null.</summary>
     internal static Claims? Kept(string scenario, ReadResult? read)

@@ -178,7 +178,6 @@ internal static class ModellingChoices
     ];
 
     /// <summary>The choices that a scenario makes, each with its edit.</summary>
-    /// <param name="scenario">The scenario.</param>
     /// <param name="choices">Those to choose from; all if left out.</param>
     public static ImmutableArray<ModellingChoice> Of(Scenario scenario, ImmutableArray<Choice> choices = default)
     {
@@ -201,7 +200,6 @@ internal static class ModellingChoices
 
     /// <summary>Simulates the main outcome under every alternative, with and without some provisions.</summary>
     /// <param name="scenario">It must ask a question.</param>
-    /// <param name="seed">The seed.</param>
     /// <param name="runs">Runs of each version.</param>
     /// <param name="struck">The provisions; null for the powers of the office asked about.</param>
     /// <param name="choices">The choices to go over.</param>

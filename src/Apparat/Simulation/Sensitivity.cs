@@ -10,7 +10,6 @@ public static class Sensitivity
     /// <param name="file">The table.</param>
     /// <param name="result">The column of results; null for one called result, output, outcome or y, or else the last with numbers.</param>
     /// <param name="inputs">The columns of inputs; none for all other columns of numbers, or the parameters in a table of runs.</param>
-    /// <param name="cancel">Stops the work.</param>
     /// <exception cref="ScenarioException">The table cannot be used.</exception>
     internal static SensitivityAnswer OfTable(string file, string? result, IReadOnlyList<string> inputs, CancellationToken cancel = default)
     {

@@ -12,10 +12,7 @@ internal static class InputFile
     }
 
     /// <summary>The same of what comes in by a stream.</summary>
-    public static byte[] Read(Stream stream) => Read(stream, TextFile.MostBytes);
-
-    /// <summary>The same with another limit.</summary>
-    public static byte[] Read(Stream stream, int mostBytes)
+    public static byte[] Read(Stream stream, int mostBytes = TextFile.MostBytes)
     {
         using var bytes = new MemoryStream();
         var buffer = new byte[1 << 16];

@@ -14,7 +14,6 @@ internal static class WholeFile
 
     /// <summary>Writes a text in UTF-8.</summary>
     /// <param name="file">Where to; missing folders are made.</param>
-    /// <param name="text">The text.</param>
     /// <param name="replace">False to leave a file that is there alone.</param>
     /// <exception cref="IOException">It cannot be written, or is there and may not be replaced.</exception>
     public static void Write(string file, string text, bool replace = true) => Write(file, s => s.Write(Utf8.GetBytes(text)), replace);

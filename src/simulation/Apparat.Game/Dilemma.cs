@@ -78,7 +78,6 @@ internal sealed record OpenOption(string Key, OptionKind Kind, string Label, str
 }
 
 /// <summary>What a player can expect of a deed.</summary>
-/// <param name="Deed">The deed.</param>
 /// <param name="Chance">That of its motion or offer, as things stand. For a motion it allows for the allies who may join.</param>
 /// <param name="Doubt">Why the person asked might refuse.</param>
 internal sealed record DeedProspect(Intervention Deed, double? Chance = null, string Doubt = "")

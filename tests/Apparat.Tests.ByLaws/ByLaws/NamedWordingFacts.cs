@@ -11,6 +11,13 @@ public sealed class NamedWordingFacts
 
     private static readonly string[] Folders = ["Bodies", "Frames", "Statements", "Words"];
 
+    private static readonly HashSet<string> TypesInTheFolders =
+    [
+        .. from line in Sources.SelectMany(File.ReadLines)
+        where line.StartsWith("internal ", StringComparison.Ordinal)
+        select line.Split(' ', '(', '<', ';').Skip(1).First(word => word is [>= 'A' and <= 'Z', ..]),
+    ];
+
     // The families of verbs each fill their own words into the same constructions.
     private static readonly (string Name, string Example)[] All =
     [
@@ -21,7 +28,7 @@ public sealed class NamedWordingFacts
 
     private static IEnumerable<string> Sources =>
         Folders.SelectMany(folder =>
-            Directory.EnumerateFiles(Path.Combine(Golden.Root, "src", "by-laws", "Apparat.ByLaws", folder), "*.cs")
+            Directory.EnumerateFiles(Path.Combine(Golden.Root, "src", "by-laws", "Apparat.Sentences", folder), "*.cs")
         );
 
     [Theory]
@@ -33,7 +40,7 @@ public sealed class NamedWordingFacts
     public void A_pattern_outside_the_frames_finds_its_example() =>
         Assert.All(
             from type in typeof(ByLawReader).Assembly.GetTypes().Concat(typeof(ByLawTopic).Assembly.GetTypes())
-            where !type.ContainsGenericParameters && !Folders.Any(folder => type.Namespace == $"Apparat.ByLaws.{folder}")
+            where !type.ContainsGenericParameters && !IsInTheFolders(type)
             from field in type.GetFields(Any | BindingFlags.Static)
             where field.FieldType == typeof(TokenPattern)
             from wording in Within(field.GetValue(null))
@@ -74,6 +81,9 @@ public sealed class NamedWordingFacts
         Assert.DoesNotContain(found[0].Concat(found[2]), wording => wording.Name == "qualifier/for-cause");
     }
 
+    private static bool IsInTheFolders(Type type) =>
+        type.DeclaringType is { } outer ? IsInTheFolders(outer) : TypesInTheFolders.Contains(type.Name);
+
     // The sentences about a club come after the example, so that its bodies are known.
     private static IEnumerable<FoundWording>[] Trace(string example)
     {
@@ -93,7 +103,7 @@ public sealed class NamedWordingFacts
 
     private static IEnumerable<PatternWording> Held() =>
         from type in typeof(ByLawReader).Assembly.GetTypes()
-        where Folders.Any(folder => type.Namespace == $"Apparat.ByLaws.{folder}") && !type.ContainsGenericParameters
+        where IsInTheFolders(type) && !type.ContainsGenericParameters
         from field in type.GetFields(Any | BindingFlags.Static)
         where field.FieldType != typeof(VerbFamily)
         from wording in Within(field.GetValue(null))

@@ -184,7 +184,7 @@ public sealed class AmendFacts
     }
 
     private static IEnumerable<Remedy> Remedies(string charter, string rule) =>
-        Amend.Of(PeopleFacts.Scenario(charter), rule, new AmendGoal()).Single().Remedies;
+        RemedySearch.Answers(PeopleFacts.Scenario(charter), rule, new AmendGoal()).Single().Remedies;
 
     private static AmendmentPassage Passing(string charter) =>
         AmendmentPassage.Of(PeopleFacts.Context(charter), new HashSet<ClauseId> { new("B1") }, new HashSet<string> { "Board" });

@@ -19,16 +19,16 @@ public sealed class AmendLaws
             task =>
             {
                 var scenario = PeopleFacts.Scenario(task.Text);
-                foreach (var answer in Amend.Of(scenario, task.Rule, task.Goal).Take(1))
+                foreach (var answer in RemedySearch.Answers(scenario, task.Rule, task.Goal).Take(1))
                 {
                     Assert.All(answer.Remedies, r => Assert.True(IsEnough(scenario, r.Changes, answer.Finding, task.Goal)));
                     var alone = answer.Candidates.Where(c => IsEnough(scenario, [c], answer.Finding, task.Goal)).ToHashSet();
                     if (answer.Remedies.IsEmpty || answer.Remedies[0].Changes.Length > 1)
                         Assert.Empty(alone);
-                    else if (answer.Remedies.Length < Amend.MostRemedies)
+                    else if (answer.Remedies.Length < RemedySearch.MostRemedies)
                         Assert.Equal(alone.Select(Words).ToHashSet(), answer.Remedies.Select(r => Words(r.Changes.Single())).ToHashSet());
                     else
-                        Assert.True(alone.Count >= Amend.MostRemedies);
+                        Assert.True(alone.Count >= RemedySearch.MostRemedies);
                 }
             },
             iter: SampleCount.Of(60, few: 10)
@@ -40,7 +40,7 @@ public sealed class AmendLaws
             task =>
             {
                 var scenario = PeopleFacts.Scenario(task.Text);
-                foreach (var answer in Amend.Of(scenario, task.Rule, new AmendGoal(Cost: 9)).Take(1))
+                foreach (var answer in RemedySearch.Answers(scenario, task.Rule, new AmendGoal(Cost: 9)).Take(1))
                 {
                     if (!answer.Remedies.IsEmpty || answer.Candidates.Length > 16)
                         continue;
@@ -60,7 +60,7 @@ public sealed class AmendLaws
             {
                 var scenario = PeopleFacts.Scenario(task.Text);
                 var before = Lint.Run(scenario);
-                _ = Amend.Of(scenario, task.Rule, new AmendGoal(), most: 1);
+                _ = RemedySearch.Answers(scenario, task.Rule, new AmendGoal(), most: 1);
                 var after = Lint.Run(scenario);
                 return before.Findings.Select(f => f.Fingerprint).SequenceEqual(after.Findings.Select(f => f.Fingerprint));
             },

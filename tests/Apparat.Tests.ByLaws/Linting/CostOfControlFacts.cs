@@ -72,5 +72,5 @@ public sealed class CostOfControlFacts
     }
 
     private static IEnumerable<string> Cures(string scenario) =>
-        Assert.Single(Amend.Of(PeopleFacts.Scenario(scenario), "CAP001", new())).Remedies.SelectMany(r => r.Changes);
+        Assert.Single(RemedySearch.Answers(PeopleFacts.Scenario(scenario), "CAP001", new())).Remedies.SelectMany(r => r.Changes);
 }

@@ -59,9 +59,9 @@ public sealed class GrowthFacts
         var scenario = Charter("council with boards", Few);
         var wanted = Lint.Run(scenario).Findings.Where(f => f.Severity >= Severity.Warning).ToList();
 
-        var report = Amend.Report(scenario, null, new AmendGoal());
+        var report = RemedySearch.Report(scenario, null, new AmendGoal());
 
-        Assert.Equal(Amend.MostFindings, report.Answers.Length);
+        Assert.Equal(RemedySearch.MostFindings, report.Answers.Length);
         Assert.Equal(wanted.Count, report.Answers.Length + report.Rest.Length);
         Assert.Equal(wanted.Select(f => f.Rule.Id).ToHashSet(), report.Answers.Select(a => a.Finding.Rule.Id).ToHashSet());
     }
@@ -74,7 +74,7 @@ public sealed class GrowthFacts
         stop.Cancel();
 
         Assert.Throws<OperationCanceledException>(() => Lint.Run(scenario, stop.Token));
-        Assert.Throws<OperationCanceledException>(() => Amend.Report(scenario, null, new AmendGoal(), cancel: stop.Token));
+        Assert.Throws<OperationCanceledException>(() => RemedySearch.Report(scenario, null, new AmendGoal(), cancel: stop.Token));
     }
 
     [Fact]
@@ -82,7 +82,7 @@ public sealed class GrowthFacts
     {
         using var stop = new CancellationTokenSource();
 
-        var report = Amend.Report(
+        var report = RemedySearch.Report(
             Charter("council with boards", Few),
             null,
             new AmendGoal(),

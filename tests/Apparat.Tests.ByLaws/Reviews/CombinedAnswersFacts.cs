@@ -199,7 +199,7 @@ public sealed class CombinedAnswersFacts
     {
         var review = ReviewOf(Confirmed(Draft(Read(Text(clause))), id, answer, "5"));
 
-        Assert.Contains(review.Questions.Single(q => q.Key == key).Clauses, quoted => quoted.Text == clause);
+        Assert.Contains(review.Questions.Single(q => q.Key == key).ClausesToRead, quoted => quoted.Text == clause);
     }
 
     [Theory]
@@ -256,7 +256,7 @@ public sealed class CombinedAnswersFacts
         var draft = Draft(Read(Text("A membership can be ended at a general meeting or, in grave cases, in a closed sitting.")));
         draft = Confirmed(Confirmed(draft, "expelled_by", "members+board", "5"), "appeal_to", appeal, isAsked ? "" : "5");
 
-        Assert.Equal(isAsked, ReviewOf(draft).Questions.Any(q => q.Key == "CAP003:Board" && q.Clauses[0].Id == "5"));
+        Assert.Equal(isAsked, ReviewOf(draft).Questions.Any(q => q.Key == "CAP003:Board" && q.ClausesToRead[0].Id == "5"));
     }
 
     [Fact]

@@ -118,7 +118,7 @@ public sealed class FindingOrQuestionFacts : AtTheConsole
         var review = Linted(Confirmed(draft, "board_removes", "majority", "5")).Review!;
 
         Assert.Equal(isStated, review.WeakPoints.Any(p => p.Key == "CAP016:Board"));
-        Assert.Equal(!isStated, review.Questions.Any(q => q.Key == "CAP016:Board" && q.Clauses.Any(c => c.Text == beside)));
+        Assert.Equal(!isStated, review.Questions.Any(q => q.Key == "CAP016:Board" && q.ClausesToRead.Any(c => c.Text == beside)));
     }
 
     [Fact]

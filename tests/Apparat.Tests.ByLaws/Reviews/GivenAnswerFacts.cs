@@ -242,7 +242,7 @@ public sealed class GivenAnswerFacts : AtTheConsole
 
         var review = ReviewOf(Confirmed(draft, "members_call_meeting", "silent"));
 
-        Assert.Equal(isAsked, review.Questions.Any(q => q.Key == "MTG005:Members" && q.Clauses.Any(c => c.Id == "6")));
+        Assert.Equal(isAsked, review.Questions.Any(q => q.Key == "MTG005:Members" && q.ClausesToRead.Any(c => c.Id == "6")));
         Assert.Equal(!isAsked, review.WeakPoints.Any(p => p.Key == "MTG005:Members"));
     }
 

@@ -65,7 +65,7 @@ public sealed class LoopholeFacts : AtTheConsole
     public void A_loophole_is_a_question_with_its_sentence_if_a_guess_may_ask_it(string key, string clause) =>
         Assert.Equal(
             Gate.MayAsk(key.Split(':')[0]) ? clause : null,
-            ReviewOf(Draft(Read(Text(clause)))).Questions.SingleOrDefault(q => q.Key == key)?.Clauses.Single().Text
+            ReviewOf(Draft(Read(Text(clause)))).Questions.SingleOrDefault(q => q.Key == key)?.ClausesToRead.Single().Text
         );
 
     [Theory]
@@ -197,7 +197,7 @@ public sealed class LoopholeFacts : AtTheConsole
     {
         var review = ReviewOf(Draft(Read(Text("Associate membership is open to anyone who lives far from the river."))));
 
-        Assert.DoesNotContain(review.Questions.Where(q => q.Key == "CAP009:Members").SelectMany(q => q.Clauses), c => c.Id == "5");
+        Assert.DoesNotContain(review.Questions.Where(q => q.Key == "CAP009:Members").SelectMany(q => q.ClausesToRead), c => c.Id == "5");
     }
 
     [Theory]
@@ -283,7 +283,7 @@ public sealed class LoopholeFacts : AtTheConsole
 
         var review = ReviewOf(Confirmed(Draft(Read(Text(Panel))), "expelled_by", "committee", "5"));
 
-        Assert.Equal(Panel, review.Questions.Single(q => q.Key == "CAP003:Board").Clauses.Single().Text);
+        Assert.Equal(Panel, review.Questions.Single(q => q.Key == "CAP003:Board").ClausesToRead.Single().Text);
     }
 
     [Theory]

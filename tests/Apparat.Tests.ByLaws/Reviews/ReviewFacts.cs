@@ -71,7 +71,7 @@ public sealed class ReviewFacts
         var review = Review.Of(Club("Board admits Members"), new([new("x", "9(b)", "", text) { IsOpen = isOpen }]), Cancel);
 
         Assert.Equal(isClaimed, review.WeakPoints.Any(p => p.Key == "TEN001:Board"));
-        Assert.Equal(!isClaimed, review.Questions.Any(q => q.Key == "TEN001:Board" && q.Clauses.Any(c => c.Text == text)));
+        Assert.Equal(!isClaimed, review.Questions.Any(q => q.Key == "TEN001:Board" && q.ClausesToRead.Any(c => c.Text == text)));
     }
 
     [Theory]

@@ -162,7 +162,7 @@ public sealed class GivenRowLaws
     private static IEnumerable<IEnumerable<QuotedClause>> Warnings(ByLawReview review) =>
         review
             .WeakPoints.Select(point => (point.Severity, point.Clauses))
-            .Concat(review.Questions.Select(question => (question.Severity, question.Clauses)))
+            .Concat(review.Questions.Select(question => (question.Severity, Clauses: question.ClausesToRead)))
             .Where(one => one.Severity >= Severity.Warning)
             .Select(one => one.Clauses.AsEnumerable());
 

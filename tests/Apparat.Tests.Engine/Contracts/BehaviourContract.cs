@@ -130,16 +130,16 @@ public sealed partial class BehaviourContract
     public void Every_word_has_a_summary_where_it_is_written()
     {
         var files = Repository
-            .Sources.Where(s => s.Path.Contains("Apparat.Vocabulary", StringComparison.Ordinal))
+            .Sources.Where(s => s.Text.Contains("namespace Apparat.Vocabulary;", StringComparison.Ordinal))
             .Select(s => s.Text)
             .ToList();
         foreach (var word in StandardLexicon.Instance.Entries.Select(e => e.Name).Distinct())
         {
             var file = files.Single(t =>
-                t.Contains($"\npublic sealed record {word}(", StringComparison.Ordinal)
-                || t.Contains($"\npublic sealed record {word} :", StringComparison.Ordinal)
+                t.Contains($"\ninternal sealed record {word}(", StringComparison.Ordinal)
+                || t.Contains($"\ninternal sealed record {word} :", StringComparison.Ordinal)
             );
-            var before = file[..file.IndexOf($"\npublic sealed record {word}", StringComparison.Ordinal)];
+            var before = file[..file.IndexOf($"\ninternal sealed record {word}", StringComparison.Ordinal)];
             var summary = before.LastIndexOf("/// <summary>", StringComparison.Ordinal);
             Assert.True(summary >= 0 && !before[summary..].Contains("\n}", StringComparison.Ordinal), $"{word} has no summary");
         }

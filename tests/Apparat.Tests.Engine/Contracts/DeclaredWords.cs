@@ -41,11 +41,12 @@ public sealed class DeclaredWords
 
     private static IEnumerable<(string, string)> Answers(Word word)
     {
-        foreach (var property in word.GetType().GetProperties().Where(p => p.GetIndexParameters().Length == 0).OrderBy(p => p.Name))
-        {
-            if (!Told.Contains(property.Name))
-                yield return (property.Name, Say(property.GetValue(word)));
-        }
+        var properties =
+            from property in word.GetType().GetProperties()
+            where property.GetIndexParameters().Length == 0 && !Told.Contains(property.Name)
+            select (property.Name, Value: property.GetValue(word));
+        foreach (var (name, value) in properties.Concat(OfEffects(word)).OrderBy(answer => answer.Name))
+            yield return (name, Say(value));
         var organs = Enumerable.Range(0, 5).Select(i => new OrganId(i)).ToArray();
         if (word is Limit limit)
         {
@@ -65,6 +66,48 @@ public sealed class DeclaredWords
                 );
             }
         }
+    }
+
+    // What follows from a word's effects, in plain values.
+    private static (string Name, object? Value)[] OfEffects(Word word)
+    {
+        var effects = ((word as Rule)?.Effects() ?? (word as Tail)?.EffectsOn(null) ?? []).ToList();
+        return word switch
+        {
+            Power power =>
+            [
+                ("OffersMotions", power.OffersMotions),
+                ("IsRegular", First<RegularItem>() is not null),
+                ("WeighsOnVotes", First<VoteBias>() is not null),
+                ("PutsMotions", First<AgendaControl>() is not null),
+                ("VoteWithin", First<VoteDeadline>()?.Within),
+                ("StandsInFor", First<DeputyFor>()?.Office),
+                ("CallsMeetings", First<Postponement>() is not null),
+                ("IsSlow", First<RoutineWork>()?.IsSlow),
+            ],
+            Limit =>
+            [
+                ("BindsTheUnseated", First<Qualification>()?.BindsTheUnseated ?? true),
+                ("BindsTheUnnamed", First<Qualification>()?.BindsTheUnnamed ?? true),
+                ("LooksBackAt", effects.OfType<ServiceRecord>().Select(record => record.Organ)),
+            ],
+            Tail tail =>
+            [
+                ("OnlyFrom", tail.OnlyFrom),
+                ("Ends", tail.Ends),
+                ("Keeping", tail.Keeping),
+                ("Cap", tail.Cap),
+                ("NoticeDays", tail.NoticeDays),
+                ("DrawsLots", First<LotBetweenEquals>() is not null),
+                ("CountsBy", First<BallotCount>()?.Method),
+                ("OnSilence", tail.OnSilence),
+                ("Assent", tail.Assent),
+            ],
+            _ => [],
+        };
+
+        TEffect? First<TEffect>()
+            where TEffect : class => effects.OfType<TEffect>().FirstOrDefault();
     }
 
     private static string Say(object? value) =>

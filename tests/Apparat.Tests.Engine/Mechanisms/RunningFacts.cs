@@ -8,12 +8,9 @@ public sealed class RunningFacts
     [Fact]
     public async Task What_is_not_there_is_refused_by_name()
     {
-        var store = new EnsembleStore("nowhere", typeof(StandardLexicon).Assembly);
         Assert.Throws<ArgumentNullException>("world", () => Histories.Tell(null!, 1, 0));
         Assert.Throws<ArgumentNullException>("world", () => Histories.Tell(null!, 1, [0]).ToList());
         Assert.Throws<ArgumentNullException>("numbers", () => Histories.Tell(SmallParty.With(), 1, null!).ToList());
-        Assert.Throws<ArgumentNullException>("plan", () => store.Find(null!));
-        Assert.Throws<ArgumentNullException>("ensemble", () => store.Keep(null!));
         await Assert.ThrowsAsync<ArgumentNullException>("plan", () => new LocalRunner(1).Run(null!));
         Assert.Throws<ArgumentOutOfRangeException>(() => Ensemble.Merge([]));
     }

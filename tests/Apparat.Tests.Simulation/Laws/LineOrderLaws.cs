@@ -84,7 +84,7 @@ public sealed class LineOrderLaws
 
     private static List<string> Amendments(Scenario scenario) =>
         [
-            .. Amend
+            .. RemedySearch
                 .Report(scenario, null, new AmendGoal(), most: 1, mostFindings: 2)
                 .Answers.SelectMany(a => a.Remedies.Select(r => $"{a.Finding.Message}: {string.Join("; ", r.Changes)}")),
         ];

@@ -16,7 +16,11 @@ public sealed class ChartFacts
     [Fact]
     public void There_is_a_sample_of_every_kind() =>
         Assert.Equal(
-            typeof(Chart).Assembly.GetTypes().Where(t => t.IsSubclassOf(typeof(Chart))).Select(t => t.Name).Order(StringComparer.Ordinal),
+            new[] { typeof(Chart), typeof(ForecastBands) }
+                .SelectMany(t => t.Assembly.GetTypes())
+                .Where(t => t.IsSubclassOf(typeof(Chart)))
+                .Select(t => t.Name)
+                .Order(StringComparer.Ordinal),
             Charts.Select(c => c.GetType().Name).Order(StringComparer.Ordinal)
         );
 

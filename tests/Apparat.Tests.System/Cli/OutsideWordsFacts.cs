@@ -77,7 +77,7 @@ public sealed class OutsideWordsFacts : IDisposable
     [Fact]
     public async Task So_does_the_library_without_having_been_told_of_them()
     {
-        var lexicon = Lexicon.Of(StandardLexicon.Assembly, Assembly.LoadFrom(Words));
+        var lexicon = StandardLexicon.Instance.With(Lexicon.Of(Assembly.LoadFrom(Words)));
         var scenario = new ScenarioReader(lexicon).ReadText(Text).Scenario!;
 
         Assert.All(Lint.Run(scenario).Findings, f => Assert.NotEmpty(f.Message));

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat control</c> for by-laws: who can take or keep control of the board, by which steps, and how soon.</summary>

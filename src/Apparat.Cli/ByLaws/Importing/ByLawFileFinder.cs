@@ -148,7 +148,7 @@ internal sealed partial class ByLawFileFinder(Terminal terminal, Func<string, bo
             var document = new DocumentLoader(terminal).Read(
                 [file],
                 file,
-                (sources, progress, stop) => DocumentReader.ReadAll(sources, null, progress, stop),
+                (sources, progress, stop) => DocumentReader.ReadAll(sources, null, progress, cancel: stop),
                 cancel
             );
             // A notice of motions has the title of the by-laws under its own.

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary>Lets a language model read by-laws, if the user names one or hands in its reply.</summary>

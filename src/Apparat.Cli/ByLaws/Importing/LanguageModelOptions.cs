@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary>The two ways in which a command gets a language model's reading: by calling the model, or by copy and paste.</summary>

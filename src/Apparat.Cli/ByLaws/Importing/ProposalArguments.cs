@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary>What <c>compare</c> takes for by-laws and a proposal, in the place of a scenario and a change.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary>The options with which <c>rules</c> compares two versions instead of showing one.</summary>

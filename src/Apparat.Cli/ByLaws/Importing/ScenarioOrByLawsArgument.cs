@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary>The argument of a command that takes a scenario, or by-laws as <c>lint</c> does.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary><c>apparat meeting</c>: a meeting from its agenda to its minutes, or one deadline, quorum or count by itself.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Apparat.Cli;
 
 /// <summary>Finds the fit that was saved beside a scenario, unless <c>--prior</c> is given, and says so if it cannot be used.</summary>

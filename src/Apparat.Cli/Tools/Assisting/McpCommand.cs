@@ -1,4 +1,3 @@
-using System.CommandLine;
 using ModelContextProtocol.Server;
 
 namespace Apparat.Cli;

@@ -34,7 +34,6 @@ internal sealed record CheckView(
     /// <param name="source">The document after those motions.</param>
     /// <param name="review">The review of that scenario.</param>
     /// <param name="clauses">Its paragraphs.</param>
-    /// <param name="cancel">Stops the work.</param>
     public static CheckView Of(
         ScenarioDraft draft,
         Scenario scenario,

@@ -19,7 +19,6 @@ internal sealed class CaseAnswer
     /// <summary>Reads the votes, the evidence and the author's text that lie beside a scenario, as far as there are any.</summary>
     /// <param name="name">The scenario, as <see cref="ScenarioFile.Find"/> takes it.</param>
     /// <param name="scenario">The same as read, without changes. It asks a question.</param>
-    /// <param name="cancel">Ends the reading.</param>
     /// <exception cref="ScenarioException">One of those files has errors.</exception>
     public CaseAnswer(string name, Scenario scenario, CancellationToken cancel)
     {

@@ -6,7 +6,6 @@ namespace Apparat;
 /// <summary>The results that come with a scenario, so that nobody waits for them. <c>apparat explain --save</c> makes them.</summary>
 /// <param name="ResultsVersion">The <see cref="ProgramVersion.Results"/> that made them.</param>
 /// <param name="Digest">Of the scenario's files and its fit.</param>
-/// <param name="Seed">The seed.</param>
 /// <param name="Runs">Of the first comparison.</param>
 /// <param name="Versions">How the runs of <see cref="AnswerVariants.Saved"/> ended, by the name of the version.</param>
 /// <param name="FirstRuns">The fingerprint of each version's first run.</param>

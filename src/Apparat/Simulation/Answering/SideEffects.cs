@@ -6,7 +6,6 @@ namespace Apparat;
 internal static class SideEffects
 {
     /// <param name="scenario">Without the change.</param>
-    /// <param name="change">The change.</param>
     /// <param name="said">What the reader has been told of it, which is not repeated.</param>
     /// <returns>A few sentences; empty if there is nothing to say.</returns>
     public static string Of(Scenario scenario, Amendment? change, string said = "")

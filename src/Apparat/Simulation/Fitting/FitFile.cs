@@ -7,7 +7,6 @@ namespace Apparat;
 /// <param name="Command">The command that made it.</param>
 /// <param name="ResultsVersion">The <see cref="ProgramVersion.Results"/> that made it.</param>
 /// <param name="Basis">A hash of what it was fitted to.</param>
-/// <param name="Fit">The fit.</param>
 internal sealed record FitFile(string Schema, string Command, int ResultsVersion, string Basis, FitResult Fit)
 {
     private const string Format = "apparat/fit/1";

@@ -15,7 +15,6 @@ internal sealed record ChronicleStart(EnsemblePlan Plan, int Run, ImmutableArray
     /// <param name="name">The scenario's file.</param>
     /// <param name="scenario">The same as read.</param>
     /// <param name="change">What the user changes.</param>
-    /// <param name="seed">The seed.</param>
     /// <param name="run">Null if the user names none.</param>
     /// <param name="cancel">Ends the check of the saved results.</param>
     public static async Task<ChronicleStart> Of(

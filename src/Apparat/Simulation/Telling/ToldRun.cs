@@ -18,7 +18,6 @@ internal sealed record ToldRun(Scenario Scenario, Amendment? Change, ChronicleSt
     /// <param name="rename">Gives a run those names.</param>
     /// <param name="shorten">Fits the chronicle on one page; null to tell everything.</param>
     /// <param name="width">Of a line.</param>
-    /// <param name="cancel">Stops the work.</param>
     public async Task<string> ToText(Func<Trace, Trace> rename, Func<Chronicle, Chronicle>? shorten, int width, CancellationToken cancel)
     {
         var (named, isWhole) = (rename(WithReasons), shorten is null);

@@ -196,7 +196,6 @@ internal sealed record Occupancy(ulong[] Held, ulong[] Marks, int[] Unnamed)
 internal readonly record struct SeatChange(OfficeEntryRule? Entry, OfficeRemovalRule? Exit, int Person, MadeRoom Room, int Instead);
 
 /// <summary>Which acts can be done at a moment.</summary>
-/// <param name="rules">The rules.</param>
 /// <param name="cast">Who takes part.</param>
 /// <param name="question">Who is willing.</param>
 /// <param name="atBest">

@@ -14,7 +14,6 @@ internal sealed class OnePersonRouteSearch
     private readonly int _most;
     private readonly ulong _free;
 
-    /// <param name="rules">The rules.</param>
     /// <param name="cast">Who takes part.</param>
     /// <param name="eligibility">Who may take a seat.</param>
     /// <param name="open">Entries that can ever be used.</param>

@@ -7,7 +7,6 @@ internal sealed class ReachEligibility : SeatEligibility
     private readonly (Qualification Limit, int Provision)[][] _limits;
     private readonly OnePersonView _career;
 
-    /// <param name="rules">The rules.</param>
     /// <param name="cast">Who takes part.</param>
     /// <param name="by">The day by which it must have happened; null if there is time for every waiting period.</param>
     public ReachEligibility(OfficeRules rules, ReachParticipants cast, DateOnly? by)

@@ -122,7 +122,6 @@ internal sealed record ReachStep(
 internal sealed record ClosedWay(int Depth, string Organ, Evidence? Clause, string Why);
 
 /// <summary>Clauses that, taken away together, make it impossible.</summary>
-/// <param name="Clauses">The clauses.</param>
 /// <param name="ClosesToAll">True if after that nobody who does not sit there already can come to.</param>
 internal sealed record ReachCut(ImmutableArray<Evidence> Clauses, bool ClosesToAll);
 

@@ -23,7 +23,6 @@ internal sealed class Reachability
     /// <param name="cast">Who holds what on the first day.</param>
     /// <param name="question">What is asked.</param>
     /// <param name="withCuts">False for the answer alone.</param>
-    /// <param name="cancel">Stops the search.</param>
     /// <exception cref="ArgumentException">The organ is not one of persons, has fewer seats, or there are fewer persons.</exception>
     public static ReachAnswer Of(
         LintContext context,

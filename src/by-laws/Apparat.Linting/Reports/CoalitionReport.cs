@@ -5,7 +5,6 @@ using System.Text.Json.Nodes;
 namespace Apparat.Linting;
 
 /// <summary>Everything found about coalitions in one game.</summary>
-/// <param name="Game">The game.</param>
 /// <param name="Simple">Its working form.</param>
 /// <param name="Boundary">Coalitions that just win and just lose; null if there are too many.</param>
 /// <param name="Nakamura">The Nakamura number; null if not settled, <see cref="int.MaxValue"/> with a veto.</param>

@@ -14,7 +14,6 @@ internal enum DraftingSlipKind
 }
 
 /// <summary>A fault in the words of a document.</summary>
-/// <param name="Kind">Its kind.</param>
 /// <param name="Message">What is wrong and where, as a sentence without full stop.</param>
 /// <param name="Quotes">The sentences that show it, each named as the document would cite it.</param>
 internal sealed record DraftingSlip(DraftingSlipKind Kind, string Message, ImmutableArray<Evidence> Quotes);

@@ -32,7 +32,6 @@ public sealed class LintContext
     private readonly Dictionary<OrganId, AppointedBodies> _appointees = [];
 
     /// <summary>A charter to be looked at.</summary>
-    /// <param name="charter">The charter.</param>
     /// <param name="wording">The sentence of a rule by its name, such as <c>C2</c>; null to show the clause's own words.</param>
     /// <param name="priorOf">The prior in force for a parameter; null for its own.</param>
     /// <param name="from">The day from which attackers set out; null to count months only.</param>
@@ -89,7 +88,6 @@ public sealed class LintContext
         );
     }
 
-    /// <summary>The charter.</summary>
     internal Charter Charter { get; }
 
     /// <summary>Who has which hold on whom.</summary>

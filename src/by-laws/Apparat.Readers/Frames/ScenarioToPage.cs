@@ -3,7 +3,6 @@ using Apparat.Vocabulary;
 namespace Apparat.Readers;
 
 /// <summary>What a rule of a scenario answers to a question of the page.</summary>
-/// <param name="Question">The question.</param>
 /// <param name="Answer">The answer, spelt as on the page.</param>
 internal readonly record struct PageAnswerOfRule(RuleQuestion Question, string Answer)
 {

@@ -1,7 +1,6 @@
 namespace Apparat.Readers;
 
 /// <summary>The law that seems to apply to a document.</summary>
-/// <param name="Law">The law.</param>
 /// <param name="Reason">Why, as a sentence.</param>
 internal sealed record LawProposal(ShippedLaw Law, string Reason)
 {

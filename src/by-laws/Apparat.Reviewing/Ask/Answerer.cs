@@ -3,9 +3,7 @@ namespace Apparat.Reviewing;
 /// <summary>
 /// Answers questions about one document. It counts, shows the steps or the rows that are asked about, or else quotes the closest clause.
 /// </summary>
-/// <param name="document">The document.</param>
 /// <param name="scenario">Drafts its scenario. Only that shows which defaults of a law the document leaves standing.</param>
-/// <param name="cancel">Stops the work.</param>
 internal sealed class Answerer(DocumentRules document, Func<Scenario> scenario, CancellationToken cancel)
 {
     private const int MostClauses = 3;

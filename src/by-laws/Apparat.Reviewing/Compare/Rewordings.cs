@@ -18,7 +18,6 @@ internal static class Rewordings
     /// <summary>The likely pairs among the loose units, the likeliest first. A unit may stand in several.</summary>
     /// <param name="sofar">The matches that are known.</param>
     /// <param name="skipsCopies">Whether to leave out the units of which the other version still has a loose copy.</param>
-    /// <param name="cancel">Stops the work.</param>
     public static IEnumerable<UnitMatch> Among(Alignment sofar, bool skipsCopies, CancellationToken cancel)
     {
         var (old, now, gaps) = (sofar.LooseOld, sofar.LooseNew, sofar.Gaps());

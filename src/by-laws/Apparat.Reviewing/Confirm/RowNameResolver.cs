@@ -1,7 +1,6 @@
 namespace Apparat.Reviewing;
 
 /// <summary>A row as a person names it.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Body">Null unless they named a body or a kind of meeting.</param>
 /// <param name="Case">The kind of meeting that they named, if any.</param>
 internal sealed record RowName(string Id, string? Body = null, MeetingKind? Case = null)

@@ -3,10 +3,8 @@ namespace Apparat.Reviewing;
 /// <summary>The chain of choosers in the rulebook of a document, at the sizes that its user has given.</summary>
 internal static class DocumentChain
 {
-    /// <param name="document">The document.</param>
     /// <param name="tried">Changes that are made first.</param>
     /// <param name="control">Gives the routes on which its fix is tested too.</param>
-    /// <param name="cancel">Stops the work.</param>
     public static ChainAnswer Of(
         DocumentRules document,
         ImmutableArray<Safeguard> tried,

@@ -11,7 +11,6 @@ internal sealed class BaselineException(string message) : Exception(message);
 /// <param name="Entries">The entries in the order of the file.</param>
 internal sealed record Baseline(ImmutableArray<Accepted> Entries)
 {
-    /// <summary>Its schema.</summary>
     public const string Schema = "apparat/baseline/1";
 
     internal static readonly Version ThisRelease = new(typeof(Baseline).Assembly.GetName().Version!.ToString(3));
@@ -97,7 +96,6 @@ internal sealed record Baseline(ImmutableArray<Accepted> Entries)
 }
 
 /// <summary>A document as a baseline remembers it.</summary>
-/// <param name="Title">Its title.</param>
 /// <param name="File">Its file from the current folder; empty if the baseline names none.</param>
 /// <param name="Text">A hash of its text and of a person's answers.</param>
 /// <param name="Kinds">The <see cref="Baseline.KindOf"/> of all that was found in it, accepted or not.</param>

@@ -6,7 +6,6 @@ namespace Apparat.Reviewing;
 /// </summary>
 internal static class FormerTitleFinder
 {
-    /// <param name="baseline">The baseline.</param>
     /// <param name="charters">All that was checked.</param>
     /// <param name="mayBeCopy">Whether a file may be the copy of a document that was not checked.</param>
     public static Baseline AddTo(Baseline baseline, IReadOnlyList<LintedCharter> charters, Func<string, bool> mayBeCopy)

@@ -15,20 +15,16 @@ internal static class JsonFindings
         NewLine = "\n",
     };
 
-    /// <summary>All charters, and what could not be read.</summary>
-    public static string Render(IEnumerable<LintedCharter> charters, IReadOnlyCollection<UnreadCharter>? unread = null) =>
-        Render(charters, unread, notChecked: []);
-
-    internal static string Render(
+    public static string Render(
         IEnumerable<LintedCharter> charters,
-        IReadOnlyCollection<UnreadCharter>? unread,
-        List<(string File, string Reason)> notChecked
+        IReadOnlyCollection<UnreadCharter>? unread = null,
+        List<(string File, string Reason)>? notChecked = null
     )
     {
         var all = new JsonObject { ["schema"] = "apparat/lint/1", ["charters"] = JsonArrays.Of(charters, Charter) };
         if (unread is { Count: > 0 })
             all["unread"] = JsonArrays.Of(unread, Unread);
-        if (notChecked.Count > 0)
+        if (notChecked is { Count: > 0 })
             all["not_checked"] = JsonArrays.Of(notChecked, one => new JsonObject { ["file"] = one.File, ["reason"] = one.Reason });
         return all.ToJsonString(Written) + "\n";
     }

@@ -8,7 +8,6 @@ namespace Apparat.Reviewing;
 internal static class JunitFindings
 {
     /// <summary>All charters.</summary>
-    /// <param name="charters">The charters.</param>
     /// <param name="failOn">Findings at least this bad are failures; null for none.</param>
     /// <param name="unread">What could not be read: a suite each, with one case in error.</param>
     public static string Render(IReadOnlyList<LintedCharter> charters, Severity? failOn, IEnumerable<UnreadCharter>? unread = null)

@@ -11,7 +11,6 @@ internal static class ReviewText
     private const string Indent = "   ";
 
     /// <summary>The review on one screen: who chooses, at most three weak points, and one line on the rest.</summary>
-    /// <param name="review">The review.</param>
     /// <param name="failOn">To name the rules whose findings are at least this serious, since they fail a check; null to name none.</param>
     public static string InBrief(ByLawReview review, Severity? failOn = Severity.Warning)
     {

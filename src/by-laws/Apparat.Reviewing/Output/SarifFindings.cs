@@ -14,7 +14,6 @@ internal static class SarifFindings
     private const int MostBytes = 10_000_000;
 
     /// <summary>One run over all charters.</summary>
-    /// <param name="charters">The charters.</param>
     /// <param name="version">The program's version, three numbers.</param>
     /// <param name="unread">What could not be read: its errors are results, and the run was then no success.</param>
     public static string Render(IReadOnlyList<LintedCharter> charters, string version, IReadOnlyList<UnreadCharter>? unread = null)

@@ -4,7 +4,6 @@ namespace Apparat.Reviewing;
 internal static class ChainRing
 {
     /// <summary>Null if no body is known.</summary>
-    /// <param name="chain">The chain.</param>
     /// <param name="canChoose">Whether each link is a button, with its place in the links of <see cref="ChainAnswer.AsDrawn"/> as its number.</param>
     public static RingDrawing? Of(ChainAnswer chain, bool canChoose = false)
     {

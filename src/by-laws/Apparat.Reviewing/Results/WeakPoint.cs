@@ -107,7 +107,7 @@ public sealed record WeakPoint
     internal ImmutableArray<QuotedClause> ClausesInBrief => IsOfModel ? Clauses : [.. Clauses.Take(1)];
 
     /// <summary>What to read in order to answer the <see cref="Question"/>.</summary>
-    internal ImmutableArray<QuotedClause> ClausesToRead { get; init; } = [];
+    public ImmutableArray<QuotedClause> ClausesToRead { get; init; } = [];
 
     /// <summary>The ids of the unsure answers on the page of rules that the question turns on. With none, a yes or no settles it.</summary>
     internal ImmutableArray<string> TurnsOn { get; init; } = [];

@@ -1,7 +1,6 @@
 namespace Apparat.Rulebooks;
 
 /// <summary>The one question that an open chain asks. It is about the unsettled link that is nearest to the governing body.</summary>
-/// <param name="chain">The chain.</param>
 /// <param name="sectionOn">Gives the sentences that most likely say who chooses a body, by its id.</param>
 internal sealed class ChainQuestions(Chain chain, Func<string, IEnumerable<Excerpt>> sectionOn)
 {

@@ -1,7 +1,6 @@
 namespace Apparat.Rulebooks;
 
 /// <summary>Puts the answer on a chain together, and checks it against a language model's own verdict.</summary>
-/// <param name="chain">The chain.</param>
 /// <param name="document">What its rows were read from; null for a scenario.</param>
 /// <param name="years">Counts its years; null for a scenario, whose rows have no terms.</param>
 internal sealed class ChainWriter(Chain chain, IChainDocument? document = null, YearCounter? years = null)

@@ -1,7 +1,6 @@
 namespace Apparat.Rulebooks;
 
 /// <summary>How a side holds a body.</summary>
-/// <param name="Body">The body.</param>
 /// <param name="Grips">One for each group of seats that the side has, the largest first.</param>
 /// <param name="IsSure">Whether they are settled, and a majority at any size.</param>
 internal sealed record BodyHold(ChosenBody Body, List<Grip> Grips, bool IsSure);

@@ -33,7 +33,6 @@ internal sealed class LinkWording(Rulebook book)
     public string Does(string body, string verb) => $"{The(body)} {Verb(body, verb)}";
 
     /// <summary>The words between the two names.</summary>
-    /// <param name="link">The link.</param>
     /// <param name="hidesOthers">Whether the other choosers of that body are not shown, so that "the rest" would mean nothing.</param>
     public string Deed(Link link, bool hidesOthers = false) =>
         link.Kind switch

@@ -6,7 +6,6 @@ internal enum CountSense
     /// <summary>"of the members": all of them, unless other words narrow that.</summary>
     People,
 
-    /// <summary>"of the votes".</summary>
     Votes,
 
     /// <summary>"all", "the whole", "in office".</summary>

@@ -17,7 +17,6 @@ internal static class NameGrammar
     private static readonly string[] ChairWords = ["chairman", "chairwoman", "chairperson"];
 
     /// <summary>A known body, or else the name of another.</summary>
-    /// <param name="words">The words.</param>
     /// <param name="context">The known bodies.</param>
     /// <param name="mayHaveAnd">Whether "and" may be part of a new name.</param>
     public static SeatChooser? TakeBody(this WordCursor words, RowContext context, bool mayHaveAnd = false) =>

@@ -31,8 +31,6 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
         ?? rule;
 
     /// <summary>A count with the exceptions of one of its rules.</summary>
-    /// <param name="count">The count.</param>
-    /// <param name="rule">The rule.</param>
     /// <param name="countBy">Counts again with another threshold in its place.</param>
     public CountView Check(CountView count, RuleRow rule, Func<RuleRow, CountView> countBy)
     {

@@ -39,7 +39,6 @@ internal sealed class OfficeCount
     /// <summary>Null if nothing is at stake.</summary>
     public RouteVote? Vote { get; }
 
-    /// <summary>The votes that carry it.</summary>
     public int VotesToCarry { get; }
 
     public int Seats => Deciders.Body.Size;

@@ -1,7 +1,6 @@
 namespace Apparat.Rulebooks;
 
 /// <summary>Says how far an office protects its holder.</summary>
-/// <param name="count">The count.</param>
 /// <param name="figures">What it rests on.</param>
 /// <param name="isGuessed">Whether one of its arrows is only likely.</param>
 internal sealed class YearWording(OfficeCount count, YearFigures figures, bool isGuessed)

@@ -33,7 +33,6 @@ internal static class LinkReader
     /// <param name="sentences">Those of a document.</param>
     /// <param name="bearing">The indices of those to read, in rising order.</param>
     /// <param name="board">The name of its governing body; null to have that found.</param>
-    /// <param name="cancel">Stops the work.</param>
     public static ResolvedText Read(
         IReadOnlyList<SourceSentence> sentences,
         IEnumerable<int> bearing,

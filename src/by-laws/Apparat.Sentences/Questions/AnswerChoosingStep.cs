@@ -4,7 +4,6 @@ namespace Apparat.Sentences;
 internal readonly record struct ProposedAnswer(CanonicalAnswer Answer, int? Sentence);
 
 /// <summary>The third step: the answers that the best sentences propose for a question, and silence.</summary>
-/// <param name="document">The document.</param>
 /// <param name="scores">For each sentence, the log-odds that it answers each question.</param>
 internal sealed class AnswerChoosingStep(DocumentTerms document, double[][] scores)
 {

@@ -25,7 +25,6 @@ internal sealed record LearnedReading(RoleNames Names, ImmutableArray<QuestionRe
 internal sealed record RoleNames(string Board, string Members, string Chair);
 
 /// <summary>The possible answers to one question.</summary>
-/// <param name="Question">The question.</param>
 /// <param name="Options">At least one; the best guess first. Their probabilities are calibrated, and add up to at most 1.</param>
 /// <param name="Sentences">The sentences most likely to decide it, by index and the likeliest first, also if the likeliest answer is silence.</param>
 /// <param name="SureFrom">The probability from which something counts as sure.</param>
@@ -48,7 +47,6 @@ internal sealed record QuestionReading(
 }
 
 /// <summary>A possible answer.</summary>
-/// <param name="Answer">The answer.</param>
 /// <param name="Probability">How likely it is.</param>
 /// <param name="Sentence">The index of the sentence that gives it; null for silence, and for what only the whole document shows.</param>
 internal sealed record AnswerOption(CanonicalAnswer Answer, double Probability, int? Sentence)

@@ -12,7 +12,6 @@ internal static class QuestionReader
     /// <param name="sentences">The sentences that are rules.</param>
     /// <param name="reading">What the sentence reader made of them, as evidence.</param>
     /// <param name="names">Who is who, if the user has said so.</param>
-    /// <param name="cancel">Stops the work.</param>
     public static LearnedReading Read(
         IReadOnlyList<SourceSentence> sentences,
         DocumentReading reading,

@@ -9,7 +9,6 @@ internal sealed class VoteRowGrouper
     /// <param name="list">With its roles.</param>
     /// <param name="rows">Those with a ballot.</param>
     /// <param name="day">The day of a row.</param>
-    /// <param name="member">Its member.</param>
     public VoteRowGrouper(BallotList list, int[] rows, Func<int, string> day, Func<int, string> member)
     {
         _rows = rows;

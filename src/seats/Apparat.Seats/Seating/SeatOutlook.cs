@@ -25,7 +25,6 @@ public sealed record SeatOutlook(string By, IReadOnlyList<string> Succeeds, Seat
 }
 
 /// <summary>What an appointer has on their last day, and how long it outlasts them.</summary>
-/// <param name="LastDay">The day.</param>
 /// <param name="Held">The most seats that they can have then, with their own.</param>
 /// <param name="Ends">The last day of each appointee who stays longer, the latest first. Null stands for a term without an end.</param>
 /// <param name="HasLaterAppointees">Whether those who are yet to be appointed are among them, which takes the length of a term.</param>

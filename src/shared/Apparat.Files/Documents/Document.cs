@@ -32,7 +32,6 @@ internal sealed record Document(string FileName, string Title, IReadOnlyList<Doc
 internal sealed record DocumentSource(string FileName, byte[] Bytes);
 
 /// <summary>Pages, or another part of a file, that could not be read.</summary>
-/// <param name="FileName">The file.</param>
 /// <param name="Pages">From 1. Empty where the format has no pages.</param>
 /// <param name="Notice">What was not read, why, and what to do. It is also among <see cref="Document.Notices"/>.</param>
 internal sealed record UnreadPart(string FileName, IReadOnlyList<int> Pages, string Notice);

@@ -40,7 +40,7 @@ internal static partial class DocumentReader
     /// <remarks>Progress is the share of the pages of a PDF that have been read; the other formats are quick.</remarks>
     /// <exception cref="DocumentException">It cannot be read, or is not in English.</exception>
     public static Document Read(byte[] bytes, string fileName, IProgress<double>? progress = null, CancellationToken cancel = default) =>
-        ReadAll([new(fileName, bytes)], programs: null, progress, cancel);
+        ReadAll([new(fileName, bytes)], programs: null, progress, cancel: cancel);
 
     /// <summary>Reads one or more files as one set of rules. With several, each number and id begins with a short name for its file.</summary>
     /// <remarks>Scans and .doc files are read only with the help of other programs.</remarks>
@@ -49,16 +49,8 @@ internal static partial class DocumentReader
         IReadOnlyList<DocumentSource> files,
         IDocumentPrograms? programs = null,
         IProgress<double>? progress = null,
+        bool inAnyLanguage = false,
         CancellationToken cancel = default
-    ) => ReadAll(files, programs, progress, inAnyLanguage: false, cancel);
-
-    /// <summary>The same, with the choice to take other languages too.</summary>
-    internal static Document ReadAll(
-        IReadOnlyList<DocumentSource> files,
-        IDocumentPrograms? programs,
-        IProgress<double>? progress,
-        bool inAnyLanguage,
-        CancellationToken cancel
     )
     {
         ArgumentOutOfRangeException.ThrowIfZero(files.Count);

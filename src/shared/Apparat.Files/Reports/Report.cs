@@ -55,7 +55,6 @@ internal enum CalloutKind
 internal sealed record Callout(CalloutKind Kind, string Text, string More = "") : ReportBlock;
 
 /// <summary>A column of a table.</summary>
-/// <param name="Heading">Its heading.</param>
 /// <param name="IsNumber">True for numbers, which are set to the right.</param>
 internal sealed record TableColumn(string Heading, bool IsNumber = false);
 
@@ -75,7 +74,6 @@ internal sealed record Cell(string Text, Estimate? Value = null)
 
 /// <summary>A table. The caption states runs, statistic and kind of interval.</summary>
 /// <param name="Caption">What it shows.</param>
-/// <param name="Columns">Its columns.</param>
 /// <param name="Rows">Its rows, each with a cell a column.</param>
 internal sealed record Table(string Caption, ImmutableArray<TableColumn> Columns, ImmutableArray<ImmutableArray<Cell>> Rows) : ReportBlock;
 

@@ -106,7 +106,6 @@ internal sealed class PeopleTable
     /// <param name="file">A workbook, or text with any separator.</param>
     /// <param name="roleOf">What the column under a heading is for; null if it is not known. Names have their <see cref="NameRoles"/>.</param>
     /// <param name="choices">The answers to earlier questions.</param>
-    /// <param name="cancel">Ends the reading.</param>
     /// <param name="sheetsOfAPage">Finds the lists in a page of text, and gives null for any other file.</param>
     public static PeopleTable Read(
         TableInputFile file,

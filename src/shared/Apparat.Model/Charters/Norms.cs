@@ -31,7 +31,6 @@ internal sealed record TermLimitNorm(OrganId Organ, int Terms, bool InAll, Perio
 
 /// <summary>Part of a body retires at each meeting of another.</summary>
 /// <param name="Portion">How many of which body.</param>
-/// <param name="Meeting">The meeting.</param>
 internal sealed record RotationNorm(Portion Portion, OrganId Meeting) : Norm(Portion.Of)
 {
     /// <summary>The tail by which those longest in their seats go first; null where the lot alone decides.</summary>
@@ -104,14 +103,12 @@ internal sealed record ProposalNorm(OrganId? By, Portion? Together) : Norm(About
 internal sealed record ProxyNorm(OrganId Body, int? AtMost, bool Directed = false) : Norm(Body);
 
 /// <summary>A cap on how many of a body may have something in common.</summary>
-/// <param name="Body">The body.</param>
 /// <param name="Most">The most of them.</param>
 /// <param name="Attribute">What they share.</param>
 internal sealed record SharingNorm(OrganId Body, Quantity Most, AttributeId Attribute) : Norm(Body);
 
 /// <summary>Anyone who takes one seat must have, must have had, or must not have another.</summary>
 /// <param name="Organ">The seat taken.</param>
-/// <param name="Other">The other.</param>
 /// <param name="Kind">Which of the three.</param>
 internal sealed record EligibilityNorm(OrganId Organ, OrganId Other, Eligibility Kind) : Norm(Organ);
 
@@ -148,7 +145,6 @@ internal sealed record HoldingNorm(OrganId Holder, OrganId Body, Quantity Votes)
 internal sealed record SharesNorm(OrganId Body) : Norm(Body);
 
 /// <summary>Those who stay away lose their seats.</summary>
-/// <param name="Body">The body.</param>
 /// <param name="Meetings">After how many meetings missed in a row.</param>
 internal sealed record AbsenceNorm(OrganId Body, int Meetings) : Norm(Body);
 

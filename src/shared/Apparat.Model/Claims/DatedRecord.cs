@@ -53,7 +53,6 @@ public sealed record Grounds(string Note, ImmutableArray<string> Sources, Confid
 public sealed record RecordedFact(Stretch? When, string Text, Grounds Grounds);
 
 /// <summary>An office or body as a record knows it.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Single">Whether one person holds it at a time.</param>
 /// <param name="Created">The day it came to be; null if not recorded.</param>
 /// <param name="Covered">The days over which the record names every holder, so that who is not named did not hold it; null if there are none.</param>
@@ -132,7 +131,6 @@ internal sealed record CountEntry(CountId Count, double Value, Stretch When, Gro
 
 /// <summary>A division.</summary>
 /// <param name="Vote">The question.</param>
-/// <param name="Day">The day.</param>
 /// <param name="Body">Who voted.</param>
 /// <param name="For">Votes for; null if not recorded.</param>
 /// <param name="Against">Votes against; null if not recorded.</param>
@@ -185,7 +183,6 @@ internal sealed record DatedRecord
     /// <summary>Divisions.</summary>
     public ImmutableArray<VoteEntry> Votes { get; init; } = [];
 
-    /// <summary>Events.</summary>
     public ImmutableArray<EventEntry> Events { get; init; } = [];
 
     /// <summary>How many rows it has.</summary>

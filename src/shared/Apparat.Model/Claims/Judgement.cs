@@ -3,7 +3,6 @@ namespace Apparat.Model;
 /// <summary>What a record makes of an assertion.</summary>
 internal enum Truth
 {
-    /// <summary>It holds.</summary>
     Holds,
 
     /// <summary>It does not.</summary>

@@ -67,7 +67,6 @@ internal sealed record Postponement(OrganId Meeting, MeetingDelay Probability) :
 internal sealed record FactionBan : IEffect;
 
 /// <summary>The police obey the majority of a body.</summary>
-/// <param name="Body">The body.</param>
 /// <param name="Drift">The share of a condemned leader's ordinary supporters who fall away in a turn.</param>
 /// <param name="Exile">The probability in a turn that an expelled leader who has not recanted is exiled.</param>
 internal sealed record PolicePower(OrganId Body, Parameter Drift, Parameter Exile) : IEffect;

@@ -3,7 +3,6 @@ namespace Apparat.Model;
 /// <summary>
 /// Bodies keep the size they have on a day: later recorded enlargements do not happen. The first-size question, asked from a later day.
 /// </summary>
-/// <param name="Day">The day.</param>
 internal sealed record KeepSizesFrom(DateOnly Day) : Amendment
 {
     public override Scenario Apply(Scenario scenario) =>

@@ -43,7 +43,6 @@ internal enum Compared
     /// <summary>It is that number or less.</summary>
     AtMost,
 
-    /// <summary>It is more.</summary>
     [Spelt("over", "above")]
     MoreThan,
 
@@ -55,7 +54,6 @@ internal enum Compared
     Exactly,
 }
 
-/// <summary>Comparing.</summary>
 internal static class Comparing
 {
     /// <summary>Whether a number compares so with another.</summary>

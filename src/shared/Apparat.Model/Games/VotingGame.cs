@@ -43,7 +43,6 @@ internal sealed record VotingGame
 internal sealed record Player(string Name, int Count = 1, double? Yes = null);
 
 /// <summary>A faction.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Members">Places of its members among the players of the game.</param>
 internal sealed record Faction(string Name, ImmutableArray<int> Members);
 

@@ -205,7 +205,6 @@ internal static class Lanes
     /// <param name="rows">Rows one after another.</param>
     /// <param name="numbers">Which of them, counted from 0.</param>
     /// <param name="parts">A part for each place of a row.</param>
-    /// <param name="point">The point.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no such row.</exception>
     public static void Close(Span<double> rows, ReadOnlySpan<int> numbers, ReadOnlySpan<double> parts, double point)
     {

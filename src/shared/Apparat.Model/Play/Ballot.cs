@@ -87,7 +87,6 @@ internal abstract class Routine
     public abstract void Recant(double rate);
 
     /// <summary>Lets the holder of an office offer to resign, where they expect to be refused; a refusal raises their esteem.</summary>
-    /// <param name="office">The office.</param>
     /// <param name="to">The body that decides, as the tails of the power say.</param>
     /// <param name="rate">How often they think of it, a probability a turn.</param>
     /// <param name="stake">What losing it would cost them, over the highest rank.</param>

@@ -29,8 +29,6 @@ internal abstract class SeatEligibility(Charter charter)
     protected virtual bool Applies(int provision, PersonId person, OrganId organ) => true;
 
     /// <summary>Whether a person may be chosen for a seat of an organ.</summary>
-    /// <param name="person">The person.</param>
-    /// <param name="organ">The organ.</param>
     /// <param name="onlyFrom">The organ whose members alone the rule lets be chosen; null if it names none, and then the pool of the organ binds.</param>
     public bool MayTake(PersonId person, OrganId organ, OrganId? onlyFrom = null)
     {
@@ -49,8 +47,6 @@ internal abstract class SeatEligibility(Charter charter)
 
     /// <summary>Whether a person who sits in an organ may be confirmed or elected again when the term ends.</summary>
     /// <remarks>Those who had to give up the seat from which they were chosen have not lost it.</remarks>
-    /// <param name="person">The person.</param>
-    /// <param name="organ">The organ.</param>
     /// <param name="onlyFrom">The organ whose members alone the rule lets be chosen; null if it names none, and then the pool of the organ binds.</param>
     public bool MayKeep(PersonId person, OrganId organ, OrganId? onlyFrom = null)
     {

@@ -3,7 +3,6 @@ namespace Apparat.Model;
 /// <summary>An event that only changes whether a person can act. It may come to nothing: the dead do not fall ill.</summary>
 internal interface IStandingChange
 {
-    /// <summary>The person.</summary>
     PersonId Person { get; }
 
     /// <summary>Whether the person dies.</summary>

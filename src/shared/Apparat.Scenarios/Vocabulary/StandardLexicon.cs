@@ -1,4 +1,3 @@
-using System.Reflection;
 using Apparat.Register;
 
 namespace Apparat.Vocabulary;
@@ -8,9 +7,6 @@ internal static partial class StandardLexicon
 {
     /// <summary>The lexicon of the standard words.</summary>
     public static Lexicon Instance { get; } = Lexicon.Of(Words);
-
-    /// <summary>The assembly that holds them.</summary>
-    public static Assembly Assembly => typeof(StandardLexicon).Assembly;
 
     [Every]
     private static partial ImmutableArray<WordEntry> Words { get; }

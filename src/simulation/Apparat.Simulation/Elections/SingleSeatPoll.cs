@@ -24,7 +24,6 @@ internal sealed class SingleSeatPoll(
 
     /// <summary>The position of the winner among the candidates found last; -1 without electors.</summary>
     /// <param name="electors">Those who vote.</param>
-    /// <param name="seat">The seat.</param>
     /// <param name="majority">Without which the two who lead run off; null if most votes win.</param>
     /// <param name="head">The head whose followers gave the winner most votes; -1 for followers of nobody.</param>
     /// <param name="by">The body that elects; null for a branch.</param>

@@ -17,7 +17,7 @@ internal sealed class EnsembleStore(string folder, params Assembly[] words)
     private readonly SealedCache _cache = new(folder, ".ensemble");
     private readonly string _code = string.Concat(
         words
-            .Concat([typeof(EnsembleStore).Assembly, typeof(Scenario).Assembly, typeof(Chance).Assembly])
+            .Concat([typeof(EnsembleStore).Assembly, typeof(Scenario).Assembly])
             .Select(a => a.ManifestModule.ModuleVersionId.ToString("N"))
             .Order(StringComparer.Ordinal)
     );

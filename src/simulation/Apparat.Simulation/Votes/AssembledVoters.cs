@@ -56,7 +56,6 @@ internal sealed class AssembledVoters(
     }
 
     /// <summary>Gathers those of an organ; who they are is kept until seats change, what is known of their ties until ties change.</summary>
-    /// <param name="organ">The organ.</param>
     /// <param name="everyone">Whether those who would stay away from a meeting are asked as well.</param>
     /// <param name="without">Somebody who has no vote this time; -1 for nobody.</param>
     public ReadOnlySpan<PersonId> Gather(int organ, bool everyone = false, int without = -1)

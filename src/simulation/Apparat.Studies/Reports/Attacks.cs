@@ -7,7 +7,6 @@ namespace Apparat.Studies;
 internal static class Attacks
 {
     /// <summary>A section with a table a main outcome.</summary>
-    /// <param name="tables">The tables.</param>
     /// <param name="words">Puts provisions into a report's own words; by their numbers unless given.</param>
     public static Section Section(IReadOnlyList<AttackTable> tables, Func<string, string>? words = null) =>
         new("attacks", "Stress test: does the answer survive worse assumptions?", [.. Blocks(tables, words ?? (text => text))]);

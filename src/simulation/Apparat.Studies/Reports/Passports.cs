@@ -9,7 +9,6 @@ internal static class Passports
     private const int Boxes = 8;
 
     /// <summary>A section with a table a comparison, or where there are many with a row a comparison.</summary>
-    /// <param name="passports">The passports.</param>
     /// <param name="words">Puts what the model calls by short names into a report's own words; as it is unless given.</param>
     public static Section Section(IReadOnlyList<Passport> passports, Func<string, string>? words = null)
     {
@@ -35,7 +34,6 @@ internal static class Passports
 
     /// <summary>Many passports in two tables: what all have in common, and a row a comparison with what is special to it.</summary>
     /// <param name="summary">What they are of, in a line.</param>
-    /// <param name="passports">The passports.</param>
     /// <param name="words">Puts what the model calls by short names into a report's own words; as it is unless given.</param>
     public static Folded Rows(string summary, IReadOnlyList<Passport> passports, Func<string, string>? words = null)
     {

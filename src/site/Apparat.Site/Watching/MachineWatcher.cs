@@ -45,7 +45,6 @@ internal sealed class MachineWatcher(Machine machine, GameStoryFile story)
     }
 
     /// <param name="first">The first pair.</param>
-    /// <param name="run">Its run.</param>
     /// <param name="isPicked">Whether that was picked as close to the record.</param>
     /// <param name="real">What really happened.</param>
     /// <param name="counted">The runs of some versions, by their names.</param>

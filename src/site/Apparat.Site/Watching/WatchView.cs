@@ -52,7 +52,6 @@ internal sealed record ShownChange(
 }
 
 /// <summary>The same run without a change and with it.</summary>
-/// <param name="Change">The change.</param>
 /// <param name="Left">Null if the change cannot be played, or if the page has this run already.</param>
 /// <param name="Right">Null if the change cannot be played.</param>
 /// <param name="SameMonths">How many months at the start are the same in both.</param>

@@ -50,7 +50,6 @@ internal sealed record MarkTally(int Holds, int Fails, int NotChecked)
     }
 
     /// <param name="rules">Those of its day.</param>
-    /// <param name="meeting">The meeting.</param>
     public static MarkTally Of(PreparedMeeting rules, MeetingRecord meeting) =>
         Of(
             from item in meeting.Items

@@ -12,8 +12,6 @@ internal sealed class VoteCheck
     private readonly CountView? _declared;
 
     /// <param name="rules">Those of its day.</param>
-    /// <param name="meeting">Its meeting.</param>
-    /// <param name="item">Its item.</param>
     /// <param name="number">Its number within that; 0 for the last.</param>
     public VoteCheck(PreparedMeeting rules, MeetingRecord meeting, AgendaItem item, int number)
     {

@@ -1,7 +1,6 @@
 namespace Apparat.Linting;
 
 /// <summary>Three measures of how long it takes a captor to replace the majority of one body.</summary>
-/// <param name="Body">The body.</param>
 /// <param name="Needed">Seats of its majority.</param>
 /// <param name="ByTerms">Months until its renewals have passed a majority, if every new seat is the captor's; null if seats come free one by one.</param>
 /// <param name="OneByOne">

@@ -136,15 +136,11 @@ internal sealed class CaptureGame
     /// <param name="graph">The charter's influences.</param>
     /// <param name="struck">Names of provisions struck.</param>
     /// <param name="mean">Values of the numbers of members and turnouts; null for the means of their priors.</param>
-    public static CaptureGame Of(InfluenceGraph graph, IReadOnlySet<string>? struck = null, Func<Parameter, double>? mean = null) =>
-        Of(graph, struck, mean, about: null);
-
-    /// <summary>The same for some nodes only, with those that have a say in them.</summary>
-    internal static CaptureGame Of(
+    public static CaptureGame Of(
         InfluenceGraph graph,
-        IReadOnlySet<string>? struck,
-        Func<Parameter, double>? mean,
-        IReadOnlySet<int>? about
+        IReadOnlySet<string>? struck = null,
+        Func<Parameter, double>? mean = null,
+        IReadOnlySet<int>? about = null
     ) => new GameBuilder(graph, struck ?? ImmutableHashSet<string>.Empty, mean ?? (p => p.Prior.Mean), about).Game();
 
     private sealed class GameBuilder

@@ -30,7 +30,6 @@ internal sealed class LoopGains
     private readonly CancellationToken _cancel;
 
     /// <summary>Gains of a charter's graph.</summary>
-    /// <param name="graph">The graph.</param>
     /// <param name="priorOf">The prior in force for a share; null for its own.</param>
     public LoopGains(InfluenceGraph graph, Func<Parameter, Distribution>? priorOf = null)
         : this(graph, priorOf, CancellationToken.None) { }
@@ -75,7 +74,6 @@ internal sealed class LoopGains
     internal long WorkOf(int node) => Circles.WorkOf(node);
 
     /// <summary>The loop gain of a node at the means but for some provisions.</summary>
-    /// <param name="node">The node.</param>
     /// <param name="provisions">Names of the provisions.</param>
     /// <param name="share">What their share is instead, given its mean.</param>
     internal double With(int node, IEnumerable<string> provisions, Func<double, double> share)

@@ -1,7 +1,6 @@
 namespace Apparat.Linting;
 
 /// <summary>One body of a pipeline: who fills it, and when.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Feeders">Share of its new seats that each node effectively chooses; the rest is chosen outside and never ours.</param>
 /// <param name="Turnover">Part of its seats refilled every month, in [0,1].</param>
 /// <param name="Every">Months between renewals; 0 if it has none.</param>

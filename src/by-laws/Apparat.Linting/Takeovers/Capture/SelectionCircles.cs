@@ -39,7 +39,6 @@ internal sealed class SelectionCircles
     }
 
     /// <summary>The loop gain of a node where some nodes are chosen otherwise.</summary>
-    /// <param name="node">The node.</param>
     /// <param name="value">The share of a provision.</param>
     /// <param name="moved">The nodes whose choosers these shares change.</param>
     public double GainOf(int node, Func<string, Parameter, double> value, IEnumerable<int> moved)

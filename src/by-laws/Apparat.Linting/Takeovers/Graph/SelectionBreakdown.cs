@@ -2,7 +2,6 @@ namespace Apparat.Linting;
 
 /// <summary>How one rule fills one organ, taken apart once for all readings of its shares.</summary>
 /// <param name="Name">The name by which the rule is struck.</param>
-/// <param name="Share">Its share.</param>
 /// <param name="Fills">Who fills; empty for lot and branches.</param>
 /// <param name="Lists">Who draws up the list, in order, and whether what a list does not decide is decided by nobody inside.</param>
 /// <param name="Confirms">Who must agree.</param>

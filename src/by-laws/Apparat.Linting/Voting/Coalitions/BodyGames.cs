@@ -3,7 +3,6 @@ namespace Apparat.Linting;
 /// <summary>A way in which a body of a charter decides, as a game among its seats.</summary>
 /// <param name="Majority">How many must agree.</param>
 /// <param name="Clauses">The clauses under which it decides so; empty for its ordinary way, if no clause names another.</param>
-/// <param name="Game">The game.</param>
 internal sealed record BodyGame(Majority Majority, ImmutableArray<ClauseId> Clauses, VotingGame Game);
 
 /// <summary>
@@ -16,8 +15,6 @@ internal static class BodyGames
     internal const int MostVoters = 10_000;
 
     /// <summary>All of them, the one that serves most clauses first.</summary>
-    /// <param name="charter">The charter.</param>
-    /// <param name="body">The body.</param>
     /// <param name="present">How many of its votes take part, including a casting vote; null for all.</param>
     /// <exception cref="ArgumentException">Nobody votes in it, more are present than may vote, fewer than the quorum, or fewer than must agree.</exception>
     public static ImmutableArray<BodyGame> Of(Charter charter, OrganId body, int? present = null)

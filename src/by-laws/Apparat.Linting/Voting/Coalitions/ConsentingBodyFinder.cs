@@ -37,8 +37,6 @@ internal static class ConsentingBodyFinder
 
     /// <summary>A body's game with those who must agree.</summary>
     /// <param name="game">The game among the body's own seats.</param>
-    /// <param name="charter">The charter.</param>
-    /// <param name="body">The body.</param>
     /// <param name="keys">Who must agree.</param>
     /// <param name="gameOf">The game of another body that decides by a majority.</param>
     public static VotingGame Add(

@@ -9,7 +9,6 @@ internal static class LinearProgram
     /// <summary>The values of the variables at the maximum; null if there is none because the sum can grow without bound.</summary>
     /// <param name="rows">One constraint a row: its coefficients and, last, its right side.</param>
     /// <param name="objective">The coefficients of the sum.</param>
-    /// <param name="cancel">To stop.</param>
     public static Fraction[]? Maximise(Fraction[][] rows, Fraction[] objective, CancellationToken cancel)
     {
         var (m, n) = (rows.Length, objective.Length);

@@ -10,9 +10,7 @@ internal static class NakamuraNumber
     private const int MostSteps = 5_000_000;
 
     /// <summary>The number; null if it was not settled, <see cref="int.MaxValue"/> if somebody has a veto.</summary>
-    /// <param name="game">The game.</param>
     /// <param name="minimalWinning">Its minimal winning coalitions, as counts per class.</param>
-    /// <param name="cancel">To stop.</param>
     public static int? Of(SimpleGame game, ImmutableArray<ImmutableArray<int>> minimalWinning, CancellationToken cancel = default)
     {
         if (!GameStructure.Of(game, null).Vetoers.IsEmpty)

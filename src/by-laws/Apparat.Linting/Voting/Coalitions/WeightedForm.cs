@@ -3,8 +3,6 @@ using System.Numerics;
 namespace Apparat.Linting;
 
 /// <summary>A game written as one quota rule: <c>[q; w1, ...]</c>, a weight for one member of each class.</summary>
-/// <param name="Quota">The quota.</param>
-/// <param name="Weights">The weights.</param>
 internal sealed record WeightedForm(BigInteger Quota, ImmutableArray<BigInteger> Weights)
 {
     /// <summary>

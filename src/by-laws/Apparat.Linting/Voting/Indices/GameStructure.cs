@@ -11,7 +11,6 @@ internal sealed record GameStructure(ImmutableArray<int> Vetoers, int? Dictator,
     private const long MostSums = 1L << 34;
 
     /// <summary>Looks at a game.</summary>
-    /// <param name="game">The game.</param>
     /// <param name="counts">Exact counts, if there are any.</param>
     public static GameStructure Of(SimpleGame game, SwingCounts? counts)
     {

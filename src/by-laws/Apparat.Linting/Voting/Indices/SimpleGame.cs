@@ -56,7 +56,6 @@ internal sealed class SimpleGame
     public bool IsOneRule => Rules == 1;
 
     /// <summary>The working form of a game; players of different colours are never in one class.</summary>
-    /// <param name="game">The game.</param>
     /// <param name="colours">A colour for each entry of its players; null if all are of one.</param>
     /// <exception cref="ArgumentException">Nobody can win, everybody wins, or there are more rules than <see cref="MostRules"/>.</exception>
     public static SimpleGame Of(VotingGame game, IReadOnlyList<int>? colours = null) =>

@@ -47,7 +47,6 @@ internal sealed record PowerMethod(
 internal sealed record IndexValues(PowerIndex Index, ImmutableArray<Interval> Values, ImmutableArray<Fraction>? Fractions);
 
 /// <summary>Voting power in a game.</summary>
-/// <param name="Game">The game.</param>
 /// <param name="Simple">Its working form.</param>
 /// <param name="Method">How it was found.</param>
 /// <param name="Passage">Coleman's power of the body to act: P(a proposal passes) if all toss fair coins.</param>

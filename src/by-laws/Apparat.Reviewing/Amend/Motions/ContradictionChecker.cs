@@ -4,7 +4,6 @@ namespace Apparat.Reviewing;
 
 /// <summary>A sentence of the document, and the new rules that it would contradict.</summary>
 /// <param name="text">The document.</param>
-/// <param name="sentence">The sentence.</param>
 /// <param name="isInAmendedClause">Whether it stands in the clause that takes the new rule.</param>
 internal sealed class ContradictionChecker(AmendableDocument text, CitedSentence sentence, bool isInAmendedClause)
 {

@@ -51,7 +51,6 @@ internal sealed record Remedy(
 );
 
 /// <summary>The smallest amendments against one finding.</summary>
-/// <param name="Finding">The finding.</param>
 /// <param name="Goal">What they bring about.</param>
 /// <param name="Remedies">The amendments of the fewest changes that are enough, the cheapest first; empty if none was found.</param>
 /// <param name="Candidates">All single changes that were tried, alone and together.</param>

@@ -21,7 +21,7 @@ internal static class RemedySearch
         Scenario scenario,
         string? finding,
         AmendGoal goal,
-        int most,
+        int most = 2,
         int mostFindings = MostFindings,
         IProgress<double>? progress = null,
         CancellationToken cancel = default

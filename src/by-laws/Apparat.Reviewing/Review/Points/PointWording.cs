@@ -2,7 +2,6 @@ namespace Apparat.Reviewing;
 
 /// <summary>The words of a point, with the names of its bodies.</summary>
 /// <param name="rules">What is reviewed.</param>
-/// <param name="point">The point.</param>
 /// <param name="isAsked">Whether its title goes into a question, which claims nothing.</param>
 internal sealed class PointWording(ReviewContext rules, Point point, bool isAsked = false)
 {

@@ -3,7 +3,6 @@ namespace Apparat.Rulebooks;
 /// <summary>Writes the short answer. It follows the chain, so it gives routes and no verdict.</summary>
 /// <param name="organisation">Whose rules they are.</param>
 /// <param name="searched">The groups for which every row is known.</param>
-/// <param name="routes">Their routes.</param>
 internal sealed class AnswerWriter(Organisation organisation, ImmutableArray<ControlGroup> searched, List<Route> routes)
 {
     private readonly UncountedPowers _uncounted = new(organisation);

@@ -1,7 +1,6 @@
 namespace Apparat.Sentences;
 
 /// <summary>One statement by which a body fills seats of another.</summary>
-/// <param name="Statement">The statement.</param>
 /// <param name="Agent">Its words for the chooser.</param>
 /// <param name="Patient">Its words for the seats.</param>
 internal sealed record Choice(VerbClause Statement, Mention Agent, Mention Patient)

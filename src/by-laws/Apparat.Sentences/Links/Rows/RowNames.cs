@@ -8,7 +8,6 @@ internal sealed class RowNames
     private readonly HashSet<NamedBody> _rivalElectorates;
     private readonly Func<int, Excerpt> _cite;
 
-    /// <param name="text">The text.</param>
     /// <param name="roles">Who is who on the page of rules.</param>
     /// <param name="cite">Gives the sentence with an index.</param>
     public RowNames(ResolvedText text, RoleNames roles, Func<int, Excerpt> cite)

@@ -1,7 +1,6 @@
 namespace Apparat.Sentences;
 
 /// <summary>Finds seats of the governing body that a text counts, although no sentence was read as filling them.</summary>
-/// <param name="text">The text.</param>
 /// <param name="choices">All that were read as filling seats of that body.</param>
 /// <param name="size">Its seats, if a sentence counts them.</param>
 internal sealed class SeatsLeftOut(ResolvedText text, List<Choice> choices, int? size)

@@ -1,7 +1,6 @@
 namespace Apparat.Sentences;
 
 /// <summary>Reads what one sentence says of an office: the votes that elect or remove its holder, and their own seat.</summary>
-/// <param name="sentence">The sentence.</param>
 /// <param name="text">The text that it stands in.</param>
 /// <param name="owners">Knows whom its words mean.</param>
 /// <param name="idOf">Gives the id of a body; null if the rulebook has no place for it.</param>

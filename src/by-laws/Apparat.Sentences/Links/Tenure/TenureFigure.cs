@@ -25,7 +25,6 @@ internal enum TenureKind
 /// <param name="Kind">What it says.</param>
 /// <param name="Value">Its number, if it has one.</param>
 /// <param name="Body">The id of the body or office.</param>
-/// <param name="Sentence">The sentence.</param>
 internal sealed record TenureFigure(TenureKind Kind, int Value, string Body, LinkSentence Sentence)
 {
     /// <summary>For an interval, how many seats come up each time, if that is said.</summary>

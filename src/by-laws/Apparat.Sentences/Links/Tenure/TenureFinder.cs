@@ -1,7 +1,6 @@
 namespace Apparat.Sentences;
 
 /// <summary>Finds the figures of one sentence on terms, rounds and limits.</summary>
-/// <param name="sentence">The sentence.</param>
 /// <param name="text">The text that it stands in.</param>
 /// <param name="ownersOf">Gives the ids of those whom a word is about. It is told whether that may be an office which is not named.</param>
 /// <param name="idOf">Gives the id of a body; null if the rulebook has no place for it.</param>

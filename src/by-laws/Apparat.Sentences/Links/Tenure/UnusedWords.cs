@@ -1,7 +1,6 @@
 namespace Apparat.Sentences;
 
 /// <summary>What is left of a sentence once its terms and votes are read. A year is named only if nothing that is left could change it.</summary>
-/// <param name="Sentence">The sentence.</param>
 /// <param name="Used">The words that were read.</param>
 /// <param name="Figures">What was made of them.</param>
 /// <param name="IsOnSeats">Whether it speaks of filling or holding seats.</param>

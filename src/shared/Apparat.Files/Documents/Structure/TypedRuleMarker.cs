@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Apparat.Files;
 
 /// <summary>Finds the rules that somebody has typed one to a line, without full stops. They are neither headings nor one wrapped sentence.</summary>

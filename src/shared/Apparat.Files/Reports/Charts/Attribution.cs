@@ -6,13 +6,10 @@ internal enum PartKind
     /// <summary>What happens with every factor away.</summary>
     Baseline,
 
-    /// <summary>Rules.</summary>
     Rules,
 
-    /// <summary>People.</summary>
     People,
 
-    /// <summary>Events.</summary>
     Events,
 
     /// <summary>What is left.</summary>

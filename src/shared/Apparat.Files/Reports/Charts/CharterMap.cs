@@ -1,7 +1,6 @@
 namespace Apparat.Files;
 
 /// <summary>An organ on the map of a charter.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Note">A second, smaller line; empty for none.</param>
 /// <param name="IsOffice">Whether it is the office asked about, or the body it heads.</param>
 /// <param name="InCircle">Whether a closed circle through the office passes through it.</param>
@@ -17,7 +16,6 @@ internal sealed record MapOrgan(string Name, string Note = "", bool IsOffice = f
 internal sealed record Arrow(string From, string To, string Does, string By, bool OfOffice, bool InCircle);
 
 /// <summary>Who fills whose seats, tier by tier: what the statute builds goes up, what the office does bends back down.</summary>
-/// <param name="Organs">The organs.</param>
 /// <param name="Arrows">The holds.</param>
 internal sealed record CharterMap(ImmutableArray<MapOrgan> Organs, ImmutableArray<Arrow> Arrows) : Chart
 {

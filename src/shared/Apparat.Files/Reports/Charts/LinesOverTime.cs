@@ -7,7 +7,6 @@ namespace Apparat.Files;
 internal sealed record Line(string Name, ImmutableArray<(DateOnly Day, Estimate Value)> Points, bool Dashed = false);
 
 /// <summary>A dated event across a chart.</summary>
-/// <param name="Day">The day.</param>
 /// <param name="Text">What happened, in a few words.</param>
 internal sealed record Mark(DateOnly Day, string Text);
 

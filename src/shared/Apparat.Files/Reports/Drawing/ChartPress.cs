@@ -13,7 +13,6 @@ internal static class ChartPress
     public const int Narrow = 350;
 
     /// <summary>Draws a chart.</summary>
-    /// <param name="chart">The chart.</param>
     /// <param name="width">Its width in pixels; the height follows from what it holds.</param>
     /// <param name="id">A short name, unique on the page.</param>
     /// <returns>An SVG element with its title and its description for those who cannot see it.</returns>

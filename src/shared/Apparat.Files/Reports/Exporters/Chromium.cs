@@ -47,7 +47,6 @@ internal static class Chromium
     /// <param name="chromium">The browser, from <see cref="Find"/>.</param>
     /// <param name="html">The page.</param>
     /// <param name="pdf">Where to put the PDF.</param>
-    /// <param name="cancel">Ends the browser.</param>
     /// <exception cref="IOException">The browser cannot be started, wrote nothing, or did not end within two minutes.</exception>
     public static async Task PrintText(string chromium, string html, string pdf, CancellationToken cancel = default)
     {
@@ -66,9 +65,7 @@ internal static class Chromium
 
     /// <summary>Prints a page that lies in a file.</summary>
     /// <param name="chromium">The browser, from <see cref="Find"/>.</param>
-    /// <param name="page">The page.</param>
     /// <param name="pdf">Where to put the PDF.</param>
-    /// <param name="cancel">Ends the browser.</param>
     /// <exception cref="IOException">The browser cannot be started, wrote nothing, or did not end within two minutes.</exception>
     public static async Task Print(string chromium, string page, string pdf, CancellationToken cancel = default)
     {

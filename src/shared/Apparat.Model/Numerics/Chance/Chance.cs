@@ -21,7 +21,6 @@ internal readonly struct Chance(ulong seed, ulong run)
 
     private static int Width => Vector<ulong>.Count;
 
-    /// <summary>The run.</summary>
     public ulong Run { get; } = run;
 
     /// <summary>Uniform in [0,1), 53 bits.</summary>

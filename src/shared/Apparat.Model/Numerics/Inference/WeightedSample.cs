@@ -11,7 +11,6 @@ internal sealed class WeightedSample(double[] values, double[] weights)
     public WeightedSample(double[] values)
         : this(values, Array.ConvertAll(values, _ => 1.0)) { }
 
-    /// <summary>The mean.</summary>
     public double Mean => Average(v => v);
 
     /// <summary>The mean squared distance from the mean.</summary>

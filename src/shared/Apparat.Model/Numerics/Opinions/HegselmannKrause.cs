@@ -31,21 +31,4 @@ internal static class HegselmannKrause
             next[i] = n == 0 ? now[i] : sum / n;
         }
     }
-
-    /// <summary>Steps until nothing moves, at most <paramref name="most"/> times; the number of steps that moved something.</summary>
-    public static int Settle(Span<double> opinions, double bound, int most = 10_000)
-    {
-        Span<double> next = opinions.Length <= 512 ? stackalloc double[opinions.Length] : new double[opinions.Length];
-        for (var step = 0; step < most; step++)
-        {
-            Step(opinions, bound, next);
-            var moved = 0.0;
-            for (var i = 0; i < opinions.Length; i++)
-                moved = Math.Max(moved, Math.Abs(next[i] - opinions[i]));
-            next.CopyTo(opinions);
-            if (moved <= Tolerance)
-                return step;
-        }
-        return most;
-    }
 }

@@ -140,7 +140,6 @@ internal struct Moments
     /// <summary>How many.</summary>
     public long Count { get; private set; }
 
-    /// <summary>Their mean.</summary>
     public double Mean { get; private set; }
 
     /// <summary>Sample variance; 0 for fewer than two.</summary>

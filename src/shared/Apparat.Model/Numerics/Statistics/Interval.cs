@@ -3,12 +3,10 @@ using System.Numerics;
 namespace Apparat.Model;
 
 /// <summary>A value between bounds; a value known without error is its own bounds. Arithmetic carries the bounds along, never too narrow.</summary>
-/// <param name="Value">The value.</param>
 /// <param name="Low">Lower bound.</param>
 /// <param name="High">Upper bound.</param>
 internal readonly record struct Interval(double Value, double Low, double High) : IArithmetic<Interval>
 {
-    /// <summary>Half the width.</summary>
     public double HalfWidth => 0.5 * (High - Low);
 
     /// <summary>A value without error.</summary>
@@ -20,8 +18,6 @@ internal readonly record struct Interval(double Value, double Low, double High) 
     /// The 95% empirical Bernstein interval for the mean of independent numbers in [0,1] (Audibert, Munos and Szepesvari 2009):
     /// it holds for every number of samples and is narrow where the spread is small.
     /// </summary>
-    /// <param name="mean">Their mean.</param>
-    /// <param name="variance">Their variance.</param>
     /// <param name="samples">How many.</param>
     public static Interval Bernstein(double mean, double variance, long samples)
     {

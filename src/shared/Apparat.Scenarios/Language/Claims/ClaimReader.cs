@@ -2,7 +2,6 @@ namespace Apparat.Scenarios;
 
 /// <summary>The result of reading the claims about a case.</summary>
 /// <param name="Record">The dated record they are held to.</param>
-/// <param name="Claims">The claims.</param>
 /// <param name="Accounts">Popular accounts made of them.</param>
 /// <param name="Language">The language to say more in.</param>
 /// <param name="Diagnostics">Everything to tell about the files.</param>

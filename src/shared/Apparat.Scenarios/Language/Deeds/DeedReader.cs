@@ -14,7 +14,6 @@ internal sealed class DeedReader(Scenario scenario)
     private List<string> IssueNames => [.. scenario.Issues.Select(i => i.Name)];
 
     /// <summary>The deed, or why it is refused; neither if the sentence has no form of a deed.</summary>
-    /// <param name="sentence">The sentence.</param>
     /// <param name="drafted">Rules that earlier changes have added to those of the scenario.</param>
     public (Intervention? Deed, DeedRefusal? Refusal) Read(string sentence, IEnumerable<Rule> drafted)
     {

@@ -7,10 +7,8 @@ namespace Apparat.Scenarios;
 internal static partial class GameNotation
 {
     /// <summary>Reads <c>[q; w1, ..., wn]</c>; <c>20x1</c> stands for twenty players of weight 1.</summary>
-    public static GameResult Read(string text) => Read(text, wins: null);
-
     /// <summary>The same; <paramref name="wins"/> says who wins in place of the quota, of <c>votes</c> or <c>members</c>.</summary>
-    public static GameResult Read(string text, string? wins)
+    public static GameResult Read(string text, string? wins = null)
     {
         var diagnostics = new Diagnostics();
         const string Place = "game";

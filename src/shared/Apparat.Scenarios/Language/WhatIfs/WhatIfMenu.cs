@@ -13,7 +13,6 @@ internal sealed record WhatIfEntry(string Group, string Question)
 }
 
 /// <summary>The what-ifs that a scenario offers, and those of them that lie nearest to some words.</summary>
-/// <param name="scenario">The scenario.</param>
 /// <param name="roles">Questions on the office holder's other roles, which only the vocabulary can find in the rules.</param>
 internal sealed class WhatIfMenu(Scenario scenario, ImmutableArray<KnownQuestion> roles)
 {

@@ -10,18 +10,15 @@ internal sealed record PriorPredictive(string Name, Estimate Headline, Estimate 
 /// <summary>
 /// The effect of a parameter on the main outcome: its frequency in runs with a high value minus that in runs with a low one.
 /// </summary>
-/// <param name="Parameter">The parameter.</param>
 /// <param name="Difference">P(main outcome) in the upper half of its draws less that in the lower half.</param>
 internal sealed record PriorPull(string Parameter, Estimate Difference);
 
 /// <summary>The effect of one change of an interpretation, applied alone to the full model.</summary>
-/// <param name="Switch">The switch.</param>
 /// <param name="Change">The main outcome with it, as against the full model without.</param>
 /// <param name="Passport">The exact terms of the comparison.</param>
 internal sealed record SwitchEffect(AccountSwitch Switch, Difference Change, Passport Passport);
 
 /// <summary>An interpretation with its probability of the main outcome and its fit to the record.</summary>
-/// <param name="Account">The account.</param>
 /// <param name="Predictive">How likely it makes the main outcome.</param>
 /// <param name="Change">The main outcome under it and under the full model, with the same random draws.</param>
 /// <param name="Switches">What each of its switches does alone, the strongest first.</param>
@@ -69,7 +66,6 @@ internal sealed record AccountsAnswer : IAnswer
     /// <summary>Shorter models of the same case, which take as given some facts that the full model simulates.</summary>
     public required ImmutableArray<PriorPredictive> Forms { get; init; }
 
-    /// <summary>The accounts.</summary>
     public required ImmutableArray<AccountFit> Accounts { get; init; }
 
     /// <summary>What the record settles, under each account; empty without a record.</summary>
@@ -84,7 +80,6 @@ internal sealed record AccountsAnswer : IAnswer
     /// <summary>Runs of each account.</summary>
     public required long Runs { get; init; }
 
-    /// <summary>The seed.</summary>
     public required ulong Seed { get; init; }
 
     public required bool IsComplete { get; init; }

@@ -37,7 +37,6 @@ internal abstract record Observable(string Name, ImmutableArray<string> Columns,
     /// contender, who of two fell first, how long it was from one loss to the next, and measures of bodies, cut where the runs of all accounts
     /// together have equal parts. The main outcome is no observable: an account is not scored on what it is to explain.
     /// </summary>
-    /// <param name="scenario">The scenario.</param>
     /// <param name="record">What its record settles.</param>
     /// <param name="pooled">Runs of all accounts, to find the cuts; what is the same on the record and in all but fewer than one in a hundred of them is left out.</param>
     public static ImmutableArray<Observable> All(Scenario scenario, RecordedRow record, IReadOnlyList<Rows> pooled)

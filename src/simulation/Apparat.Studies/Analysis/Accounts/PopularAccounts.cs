@@ -22,7 +22,6 @@ internal sealed record PopularAnswer : IAnswer
     /// <summary>The accounts, in the order of their file.</summary>
     public required ImmutableArray<PopularFit> Accounts { get; init; }
 
-    /// <summary>The seed.</summary>
     public required ulong Seed { get; init; }
 
     public required bool IsComplete { get; init; }
@@ -45,7 +44,6 @@ internal sealed class PopularAccounts : IStudy<PopularAnswer>
     /// <summary>The accounts of one run.</summary>
     /// <param name="model">The full model, whose mechanisms they switch; it must ask a question.</param>
     /// <param name="accounts">The accounts, each with the edit that leaves only its mechanisms; null where it names them all.</param>
-    /// <param name="seed">The seed.</param>
     /// <param name="runs">Runs of each.</param>
     /// <exception cref="ArgumentException">The model asks nothing.</exception>
     public PopularAccounts(Scenario model, IEnumerable<(JudgedAccount Account, Amendment? Change)> accounts, ulong seed, int runs)

@@ -18,10 +18,8 @@ internal sealed class RivalAccounts : IStudy<AccountsAnswer>
 
     /// <summary>The accounts of one run.</summary>
     /// <param name="model">The full model, of which the accounts are edits; it must ask a question.</param>
-    /// <param name="accounts">The accounts.</param>
     /// <param name="record">What its record settles; null if it has none.</param>
     /// <param name="forms">Other forms of the same history to stand beside the full model, by name.</param>
-    /// <param name="seed">The seed.</param>
     /// <param name="runs">Runs of each account.</param>
     /// <param name="switchRuns">Runs of each switch alone.</param>
     /// <exception cref="ArgumentException">The model asks nothing.</exception>

@@ -25,7 +25,6 @@ internal sealed class CardStudy : IStudy<CardTable>
     /// <param name="scenario">The scenario as read; it must ask a question and declare cards.</param>
     /// <param name="settings">Which, in the order in which they are to be simulated; see <see cref="OneByOne"/>, <see cref="All"/> and <see cref="Two"/>.</param>
     /// <param name="late">Whether what each card still adds from the branch on is asked too.</param>
-    /// <param name="seed">The seed.</param>
     /// <param name="runs">Runs in each setting of <see cref="OneByOne"/>.</param>
     /// <param name="otherRuns">Runs in each other setting; null for as many.</param>
     /// <exception cref="ArgumentException">The scenario has no question or has no cards.</exception>

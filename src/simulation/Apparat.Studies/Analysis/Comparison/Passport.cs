@@ -33,7 +33,6 @@ public sealed record Passport(
     public bool IsInFirst { get; init; }
 
     /// <summary>The passport of a comparison that was simulated.</summary>
-    /// <param name="name">Its name.</param>
     /// <param name="consequent">What is asked, in words.</param>
     /// <param name="first">The version to compare with, usually the current rules.</param>
     /// <param name="second">The version in which something is otherwise.</param>

@@ -57,7 +57,6 @@ internal sealed class Window : IStudy<WindowAnswer>
     /// <param name="scenario">The scenario as read; it must ask a question.</param>
     /// <param name="headline">The main outcome outcome.</param>
     /// <param name="branch">The day up to which recorded seats are forced; null to play from the first day.</param>
-    /// <param name="seed">The seed.</param>
     /// <param name="runs">Runs per version.</param>
     /// <param name="secondRuns">Runs under the second references.</param>
     /// <param name="sizeRuns">Runs with first sizes.</param>

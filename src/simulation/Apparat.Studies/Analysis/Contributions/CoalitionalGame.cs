@@ -15,24 +15,6 @@ internal sealed record CoalitionalGame(ImmutableArray<double> Values)
     /// <summary>The game of a rule that says what a set is worth.</summary>
     public static CoalitionalGame Of(int factors, Func<int, double> value) => new([.. Enumerable.Range(0, 1 << factors).Select(value)]);
 
-    /// <summary>Shapley values; they sum to v(all) - v(none).</summary>
-    public ImmutableArray<double> Shapley() => Owen([.. Enumerable.Repeat(0, Factors)]);
-
-    /// <summary>Owen values: factors of one union stay together in every order; they sum to v(all) - v(none).</summary>
-    /// <param name="unions">The number of each factor's union.</param>
-    public ImmutableArray<double> Owen(ImmutableArray<int> unions)
-    {
-        var design = new OwenValueWeights(unions);
-        var shares = new double[Factors];
-        for (var i = 0; i < shares.Length; i++)
-        {
-            foreach (var (set, weight) in design.Marginals(i))
-                shares[i] += weight * (Values[set | (1 << i)] - Values[set]);
-            shares[i] /= design.Denominator;
-        }
-        return [.. shares];
-    }
-
     /// <summary>The Shapley interaction index of a set of factors.</summary>
     public double ShapleyInteraction(int set)
     {

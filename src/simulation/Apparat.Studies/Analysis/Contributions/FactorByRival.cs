@@ -47,7 +47,6 @@ public sealed record FactorByRivalTable : IAnswer
 /// Takes each factor away alone, and looks at the fall of each rival. Empty if the scenario declares no outcome of falling.
 /// </summary>
 /// <param name="scenario">The scenario as read; it must ask a question.</param>
-/// <param name="seed">The seed.</param>
 /// <param name="runs">Runs per version.</param>
 /// <param name="fallRuns">Runs for the days of falling, of which there may be more than for the table.</param>
 internal sealed class FactorByRival(Scenario scenario, ulong seed, int runs, int fallRuns) : IStudy<FactorByRivalTable>

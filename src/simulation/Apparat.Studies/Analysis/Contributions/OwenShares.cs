@@ -27,7 +27,6 @@ internal sealed class OwenShares : IStudy<Shares>
     /// <param name="scenario">The scenario as read.</param>
     /// <param name="outcome">The outcome, true or not of each run.</param>
     /// <param name="factors">The factors; none may lack a reference.</param>
-    /// <param name="seed">The seed.</param>
     /// <param name="runs">Runs followed through orders or settings.</param>
     /// <param name="reference">Which reference takes a factor away: 0 the first, 1 the second.</param>
     /// <param name="window">An amendment under which all of it is asked; null for the scenario as it stands.</param>

@@ -14,8 +14,6 @@ internal sealed record SimulationTable(
 
 /// <summary>The posterior of one column.</summary>
 /// <param name="Name">Its heading.</param>
-/// <param name="Mean">The mean.</param>
-/// <param name="Variance">The variance.</param>
 /// <param name="Range">The central 90%.</param>
 internal sealed record ColumnPosterior(string Name, double Mean, double Variance, Band Range);
 
@@ -46,7 +44,6 @@ internal sealed record TableFit(
     private const double Rounding = 1e-12;
 
     /// <summary>Fits a table; null if no row is accepted.</summary>
-    /// <param name="table">The table.</param>
     /// <param name="tolerance">
     /// For plain rejection, the largest Euclidean distance in the table's own units. Null to keep, weight and adjust the closest rows, as
     /// for a scenario.

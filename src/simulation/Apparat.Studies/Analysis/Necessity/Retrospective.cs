@@ -29,7 +29,6 @@ internal sealed class Retrospective : IStudy<LookingBack?>
     private readonly EnsemblePlan _second;
 
     /// <summary>What is asked, from which record, of which two versions.</summary>
-    /// <param name="scenario">The scenario.</param>
     /// <param name="said">The outcome.</param>
     /// <param name="record">What its record settles.</param>
     /// <param name="first">The scenario as it stands.</param>

@@ -6,10 +6,6 @@ namespace Apparat.Studies;
 /// <param name="Yes">Whether each voter said yes; as many as weights.</param>
 internal sealed record Division(int Needed, ImmutableArray<int> Weights, ImmutableArray<bool> Yes)
 {
-    /// <summary>A division among equals, for example 7 to 4 with a majority of 6.</summary>
-    public static Division Of(int yes, int no, int needed) =>
-        new(needed, [.. Enumerable.Repeat(1, yes + no)], [.. Enumerable.Range(0, yes + no).Select(i => i < yes)]);
-
     /// <summary>Total weight of yes.</summary>
     public int For => Weights.Zip(Yes, (w, y) => y ? w : 0).Sum();
 
@@ -98,7 +94,4 @@ internal sealed record Division(int Needed, ImmutableArray<int> Weights, Immutab
             least = Math.Min(least, fewest[total]);
         return least == int.MaxValue ? null : least + 1;
     }
-
-    /// <summary>Degree of responsibility for the result, in [0,1]: 1/(1+k), k the changes until critical (Chockler and Halpern 2004).</summary>
-    public double Responsibility(int voter) => ChangesUntilCritical(voter) is { } k ? 1.0 / (1 + k) : 0;
 }

@@ -1,7 +1,6 @@
 namespace Apparat.Studies;
 
 /// <summary>The main outcome if one modelling choice had been made otherwise.</summary>
-/// <param name="Choice">The choice.</param>
 /// <param name="Headline">P(main outcome) with the alternative and as it is, with the same random draws.</param>
 /// <param name="Office">P(main outcome) with the office's powers less that with them removed, with the alternative.</param>
 /// <param name="OfficeChange">The effect under the alternative minus the effect in the standard model, with the same random draws.</param>
@@ -47,7 +46,6 @@ internal sealed record RobustnessAnswer : IAnswer
     /// <summary>Runs of each version.</summary>
     public required long Runs { get; init; }
 
-    /// <summary>The seed.</summary>
     public required ulong Seed { get; init; }
 
     public required bool IsComplete { get; init; }
@@ -71,7 +69,6 @@ internal sealed class RobustnessStudy : IStudy<RobustnessAnswer>
     /// <summary>The main outcome of a scenario over modelling choices.</summary>
     /// <param name="scenario">It must ask a question.</param>
     /// <param name="choices">The choices with their alternatives.</param>
-    /// <param name="seed">The seed.</param>
     /// <param name="runs">Runs of each version.</param>
     /// <param name="struck">The provisions whose effect is followed; empty for the powers of the question's office.</param>
     /// <exception cref="ArgumentException">The scenario has no question.</exception>

@@ -24,7 +24,6 @@ public sealed record ManInOffice(
 /// <param name="outcome">The outcome, said of that person.</param>
 /// <param name="man">Who; a contender.</param>
 /// <param name="offices">The offices, or organs of which the person takes one seat.</param>
-/// <param name="seed">The seed.</param>
 /// <param name="runs">Runs per version.</param>
 internal sealed class ManInOffices(Scenario scenario, Outcome outcome, PersonId man, ImmutableArray<OrganId> offices, ulong seed, int runs)
     : IStudy<ImmutableArray<ManInOffice>>

@@ -87,7 +87,6 @@ internal sealed class OfficeOrMan : IStudy<OfficeOrManMatrix>
     /// <summary>Which office, which outcome.</summary>
     /// <param name="scenario">The scenario as read.</param>
     /// <param name="outcome">The outcome, said of each contender.</param>
-    /// <param name="seed">The seed.</param>
     /// <param name="runs">Runs per version.</param>
     /// <param name="office">The office, or any organ of which one seat is to change hands; null for that of the question.</param>
     /// <exception cref="ArgumentException">No office is given, and the scenario asks nothing.</exception>

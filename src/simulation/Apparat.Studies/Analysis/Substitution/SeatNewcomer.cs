@@ -4,7 +4,6 @@ namespace Apparat.Studies;
 /// Gives an office to an ordinary newcomer with median qualities and no supporters. The newcomer counts as a contender, because only a
 /// faction leader can gather supporters.
 /// </summary>
-/// <param name="Office">The office.</param>
 internal sealed record SeatNewcomer(OrganId Office) : Amendment
 {
     private static readonly Trait[] All = Enum.GetValues<Trait>();

@@ -82,7 +82,6 @@ internal sealed class SubstituteStudy : IStudy<Substitution>
     /// <param name="scenario">The scenario as read.</param>
     /// <param name="office">The office, or an organ of which one seat changes hands.</param>
     /// <param name="outcome">The outcome, said of each contender.</param>
-    /// <param name="seed">The seed.</param>
     /// <param name="runs">Runs per version.</param>
     /// <param name="man">A contender who is put into other offices; nobody for none.</param>
     /// <param name="offices">The offices to try that person in.</param>

@@ -19,7 +19,6 @@ internal sealed class DecidedStudy : IStudy<Decided>
     /// <param name="scenario">The scenario as read.</param>
     /// <param name="said">What is said of the last day.</param>
     /// <param name="path">The history that unfolds.</param>
-    /// <param name="seed">The seed.</param>
     /// <param name="sizes">How fine and how many; null for the defaults.</param>
     /// <param name="moves">What could still have been done at a turning point; null to search no moves.</param>
     public DecidedStudy(

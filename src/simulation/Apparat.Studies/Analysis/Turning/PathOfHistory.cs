@@ -32,7 +32,6 @@ internal sealed record RecordedPath : PathOfHistory
 }
 
 /// <summary>A simulated run, repeated up to a month and continued with new random draws.</summary>
-/// <param name="Seed">Its seed.</param>
 /// <param name="Run">Its number.</param>
 internal sealed record SimulatedPath(ulong Seed, int Run) : PathOfHistory
 {

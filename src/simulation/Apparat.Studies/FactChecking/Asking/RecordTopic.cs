@@ -86,8 +86,6 @@ internal sealed record RecordTopic(TopicKind Kind, string Question, Direction Di
 }
 
 /// <summary>A topic whose cue a question has.</summary>
-/// <param name="Topic">The topic.</param>
-/// <param name="Cue">The cue.</param>
 /// <param name="Coverage">How much of the question the cue and the answers account for, from 0 to 1.</param>
 internal sealed record TopicFit(RecordTopic Topic, KeywordCue Cue, double Coverage)
 {

@@ -1,7 +1,6 @@
 namespace Apparat.Studies;
 
 /// <summary>A row with the words by which a question can find it.</summary>
-/// <param name="Row">The row.</param>
 /// <param name="Words">Those of its statement.</param>
 /// <param name="NoteWords">Those of its note.</param>
 /// <param name="Wordings">Other ways to say it, and what it rules out: a question may put either.</param>

@@ -9,7 +9,6 @@ internal sealed class DateHeadingTracker(Lexer lexer)
     private string _before = "";
 
     /// <summary>The next sentence of a text, with the date that it stands under.</summary>
-    /// <param name="sentence">The sentence.</param>
     /// <param name="neighbours">How many other sentences its paragraph has.</param>
     public string Dated(string sentence, int neighbours)
     {

@@ -10,7 +10,6 @@ internal static class ClaimsText
 
     /// <summary>The whole ledger, or those of its claims that are asked for.</summary>
     /// <param name="title">What it is about.</param>
-    /// <param name="ledger">The ledger.</param>
     /// <param name="shown">The claims to show.</param>
     /// <param name="accounts">Whether to show the popular accounts and where they clash.</param>
     /// <param name="sources">The bibliography, to tell in full what the rows name by key.</param>

@@ -112,7 +112,6 @@ internal sealed class CoreferenceResolver(NamedEntity? holder, Func<SentenceToke
 
     /// <summary>Takes note of a sentence.</summary>
     /// <param name="sentence">Its tokens.</param>
-    /// <param name="clauses">Its clauses.</param>
     /// <param name="confirmed">The words by which it stated facts.</param>
     /// <param name="isSound">False if it has an error, so that its year must not count against the next sentence.</param>
     public void Remember(List<SentenceToken> sentence, List<TextClause> clauses, List<SentenceToken> confirmed, bool isSound)

@@ -364,7 +364,6 @@ internal sealed class Lexer(NamedEntityIndex glossary)
     /// <summary>What is known of a word without its neighbours.</summary>
     /// <param name="Text">As it is written.</param>
     /// <param name="Lower">Without capitals.</param>
-    /// <param name="Stem">Its stem.</param>
     /// <param name="Plain">As names are compared.</param>
     private sealed record Word(string Text, string Lower, string Stem, string Plain)
     {

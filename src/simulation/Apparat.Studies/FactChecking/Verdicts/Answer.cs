@@ -1,7 +1,6 @@
 namespace Apparat.Studies;
 
 /// <summary>A checked claim that the user's sentence may mean.</summary>
-/// <param name="Claim">The claim.</param>
 /// <param name="Overlap">The part of the line's own words that the claim's wording has.</param>
 /// <param name="Opposite">True if one denies what the other says.</param>
 /// <param name="IsMeant">True if it says that claim or its opposite and nothing else: only then does the claim's verdict speak of the line.</param>
@@ -18,7 +17,6 @@ internal sealed record ClaimMatch(JudgedClaim Claim, double Overlap, bool Opposi
 }
 
 /// <summary>The verdict on a sentence that the user asked about.</summary>
-/// <param name="Line">The line.</param>
 /// <param name="Saying">What it asserts, if it can be read as an assertion; null otherwise.</param>
 /// <param name="Judged">What the record makes of the line; null if it cannot be looked up.</param>
 /// <param name="Matches">Claims of the ledger it may mean, the closest first.</param>

@@ -50,7 +50,6 @@ internal sealed record JudgedReading(string Name, Verdict Verdict, ImmutableArra
 }
 
 /// <summary>A claim with its verdict, worked out from the record.</summary>
-/// <param name="Claim">The claim.</param>
 /// <param name="Verdict">What comes of it.</param>
 /// <param name="Readings">The ways to understand it, each judged; for a mechanism, the facts it leans on.</param>
 internal sealed record JudgedClaim(Claim Claim, Verdict Verdict, ImmutableArray<JudgedReading> Readings)

@@ -21,7 +21,6 @@ internal sealed record Clash(
 }
 
 /// <summary>A popular account, read as facts and as a model.</summary>
-/// <param name="Account">The account.</param>
 /// <param name="Facts">The facts it claims, judged.</param>
 /// <param name="Mechanisms">The mechanisms it names.</param>
 /// <param name="Off">The changes that take all other mechanisms of the ledger away: the account as a set of switches.</param>

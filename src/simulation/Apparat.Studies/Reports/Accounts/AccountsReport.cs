@@ -6,7 +6,6 @@ namespace Apparat.Studies;
 internal static class AccountsReport
 {
     /// <summary>The report.</summary>
-    /// <param name="answer">The answer.</param>
     /// <param name="colophon">Program and command.</param>
     public static Report Of(AccountsAnswer answer, string colophon) =>
         new(
@@ -23,7 +22,6 @@ internal static class AccountsReport
         );
 
     /// <summary>The same as one section of a larger report, whose doubts stand elsewhere.</summary>
-    /// <param name="answer">The answer.</param>
     internal static Section Section(AccountsAnswer answer) =>
         new(
             "accounts",

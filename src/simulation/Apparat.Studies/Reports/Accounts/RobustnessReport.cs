@@ -4,7 +4,6 @@ namespace Apparat.Studies;
 internal static class RobustnessReport
 {
     /// <summary>The report.</summary>
-    /// <param name="answer">The answer.</param>
     /// <param name="colophon">Program and command.</param>
     /// <param name="heading">What the rows are.</param>
     public static Report Of(RobustnessAnswer answer, string colophon, string heading = "One design choice changed at a time")

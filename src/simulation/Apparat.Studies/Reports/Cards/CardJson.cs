@@ -11,7 +11,6 @@ internal static class CardJson
     public const string Schema = "apparat/cards/1";
 
     /// <summary>Writes a table.</summary>
-    /// <param name="table">The table.</param>
     /// <param name="program">Name and versions of the program.</param>
     /// <param name="command">The command that gives it again.</param>
     public static JsonObject Of(CardTable table, string program, string command) =>

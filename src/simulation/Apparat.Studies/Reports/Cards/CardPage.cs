@@ -9,18 +9,6 @@ namespace Apparat.Studies;
 /// </summary>
 internal static class CardPage
 {
-    /// <summary>Makes the page.</summary>
-    /// <param name="table">The settings simulated; with all of them every switch has an answer.</param>
-    /// <param name="colophon">How it was made: the command first.</param>
-    /// <param name="claims">What is often said, judged on the record, for the lesson; none unless given.</param>
-    /// <param name="provisions">The provisions of the charter in words; by their numbers unless given.</param>
-    public static string Of(
-        CardTable table,
-        ImmutableArray<string> colophon,
-        ImmutableArray<JudgedClaim> claims = default,
-        ImmutableDictionary<string, string>? provisions = null
-    ) => Of(table, colophon, new LessonMaterial(claims.IsDefault ? [] : claims), provisions);
-
     /// <summary>The same with all that the record gives for the lesson.</summary>
     internal static string Of(
         CardTable table,

@@ -6,7 +6,6 @@ internal static class CardReport
     private static readonly string ScopeId = new ScopeOfTheQuestion().Id;
 
     /// <summary>Every card alone and off alone, and what each did against whom.</summary>
-    /// <param name="table">The table.</param>
     /// <param name="colophon">How it was made.</param>
     /// <param name="provisions">The provisions of the charter in words; by their numbers unless given.</param>
     public static Report Of(CardTable table, ImmutableArray<string> colophon, ImmutableDictionary<string, string>? provisions = null)

@@ -4,7 +4,6 @@ namespace Apparat.Studies;
 internal static class ClaimsSection
 {
     /// <summary>The section.</summary>
-    /// <param name="ledger">The ledger.</param>
     /// <param name="popular">Its popular accounts simulated as models; null if they were not.</param>
     /// <param name="words">Puts what their model calls by short names into a report's own words; as it is unless given.</param>
     public static Section Of(Ledger ledger, PopularAnswer? popular = null, Func<string, string>? words = null) =>

@@ -8,7 +8,6 @@ internal static class ComparisonReport
 
     /// <summary>The report.</summary>
     /// <param name="scenario">Name of the scenario.</param>
-    /// <param name="answer">The answer.</param>
     /// <param name="attack">The answer attacked; null if it was not.</param>
     /// <param name="colophon">Program and command.</param>
     public static Report Of(string scenario, CounterfactualAnswer answer, AttackTable? attack, string colophon)

@@ -11,7 +11,6 @@ internal static class CharterMapBuilder
         [.. graph.Circles().Where(c => c.Steps.Any(e => e.From == graph[office].Index)).OrderBy(c => c.Length)];
 
     /// <summary>Draws the map.</summary>
-    /// <param name="charter">The charter.</param>
     /// <param name="office">The office asked about.</param>
     /// <param name="powers">Its powers, by provision name.</param>
     public static CharterMap Draw(Charter charter, OrganId office, IReadOnlySet<string> powers)

@@ -13,7 +13,6 @@ public static class ExplanationReport
 
     /// <summary>Adds what needs no run: the record's evidence before, and its claims and sources after.</summary>
     /// <param name="runs">What the runs show.</param>
-    /// <param name="scenario">The scenario.</param>
     /// <param name="frame">The rest.</param>
     /// <param name="opening">If there is one it leads, and the lead of the runs opens their section on endings.</param>
     internal static Report Around(Report runs, Scenario scenario, Frame frame, ImmutableArray<string> opening) =>

@@ -12,7 +12,6 @@ internal static class ResponsibilityReport
 
     /// <summary>All divisions of a record.</summary>
     /// <param name="title">What they are of.</param>
-    /// <param name="divisions">The divisions.</param>
     /// <param name="needed">Votes that carry, given those voting, where the record does not say.</param>
     /// <param name="rule">That rule in words.</param>
     /// <param name="frame">What the report says of itself.</param>

@@ -7,7 +7,6 @@ internal static class DecidedReport
     private const int MostActs = 6;
 
     /// <summary>The report of an answer.</summary>
-    /// <param name="answer">The answer.</param>
     /// <param name="acts">What happened in the months of the turning points.</param>
     /// <param name="moves">Which moves were searched, in words.</param>
     /// <param name="frame">What it says of itself.</param>
@@ -41,7 +40,6 @@ internal static class DecidedReport
         );
 
     /// <summary>The same as one section of a larger report, whose doubts stand elsewhere.</summary>
-    /// <param name="answer">The answer.</param>
     /// <param name="acts">What happened in the months of the turning points.</param>
     /// <param name="moves">Which moves were searched, in words.</param>
     /// <param name="provisions">The sentence of each provision, by name.</param>

@@ -4,7 +4,6 @@ namespace Apparat.Linting;
 internal static class NewMemberStory
 {
     /// <summary>Their story; null if no number of them is enough, or the members elect nobody.</summary>
-    /// <param name="charter">The charter.</param>
     /// <param name="members">The body they join.</param>
     /// <param name="friends">True if the body that admits members is on their side.</param>
     public static AttackStory? Of(LintContext charter, OrganId members, bool friends = false)

@@ -17,9 +17,7 @@ internal sealed class CoalitionSizeCounting<T>
     private readonly Poly[][] _completions;
 
     /// <summary>Counts completions.</summary>
-    /// <param name="layers">The layers.</param>
     /// <param name="step">What a player of a class adds to the size: 1, or more to keep two sizes apart in one number.</param>
-    /// <param name="cancel">To stop.</param>
     public CoalitionSizeCounting(StateLayers layers, Func<int, int> step, CancellationToken cancel)
     {
         (_layers, _step, _cancel) = (layers, step, cancel);

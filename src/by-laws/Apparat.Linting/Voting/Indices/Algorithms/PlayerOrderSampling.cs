@@ -48,12 +48,10 @@ internal sealed class PlayerOrderSampling
     }
 
     /// <summary>Samples until every interval is as narrow as asked for, or the most samples are used.</summary>
-    /// <param name="game">The game.</param>
     /// <param name="halfWidth">Wanted half-width of the widest interval.</param>
     /// <param name="most">The most pairs of orders.</param>
     /// <param name="seed">Seed of all orders.</param>
     /// <param name="progress">Told the part done.</param>
-    /// <param name="cancel">To stop.</param>
     public static SampledSwings Of(
         SimpleGame game,
         double halfWidth,

@@ -44,10 +44,8 @@ internal sealed class StateLayers
     public int CountOf(int layer) => Game.Classes[Order[layer]].Count;
 
     /// <summary>Builds the layers; null if there would be more than <paramref name="mostChildren"/> steps between states.</summary>
-    /// <param name="game">The game.</param>
     /// <param name="first">Classes that must come first, in this order.</param>
     /// <param name="mostChildren">Where to give up.</param>
-    /// <param name="cancel">To stop.</param>
     public static StateLayers? Build(SimpleGame game, ReadOnlySpan<int> first, long mostChildren, CancellationToken cancel)
     {
         var bits = game.Quotas.Select(q => 64 - BitOperations.LeadingZeroCount((ulong)q)).ToArray();
