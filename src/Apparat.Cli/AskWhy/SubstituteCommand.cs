@@ -105,7 +105,7 @@ internal sealed class SubstituteCommand(Terminal terminal)
             ["calibrated"] = false,
             ["mean"] = JsonRenderer.Of(m.Mean),
             ["columns"] = new JsonArray([.. OfficeOrManMatrix.Columns]),
-            ["office_effects"] = new JsonArray([.. m.OfficeEffects.Select(JsonRenderer.Of)]),
+            ["office_effects"] = JsonArrays.Of(m.OfficeEffects, JsonRenderer.Of),
             ["rows"] = new JsonArray([
                 .. m.Rows.Select(
                     (r, i) =>
@@ -118,7 +118,7 @@ internal sealed class SubstituteCommand(Terminal terminal)
                                 JsonRenderer.Of(r.AnotherInOffice),
                             ]),
                             ["person"] = JsonRenderer.Of(r.Person),
-                            ["fit"] = new JsonArray([.. r.Fit.Select(JsonRenderer.Of)]),
+                            ["fit"] = JsonArrays.Of(r.Fit, JsonRenderer.Of),
                             ["with_powers"] = ToJson(m.WithPowers[i]),
                             ["without"] = ToJson(m.Without[i]),
                         }

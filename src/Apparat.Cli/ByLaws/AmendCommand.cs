@@ -129,7 +129,7 @@ internal sealed class AmendCommand(Terminal terminal)
     // The changes of a scenario mean nothing to those who know only their by-laws.
     private void PrintMotions(ByLawDocument byLaws, string? finding, string document, CancellationToken cancel)
     {
-        var review = Review.WithMotions(byLaws.Draft.Scenario, byLaws.Draft.ReviewSource, byLaws.Review(cancel), cancel);
+        var review = byLaws.ReviewWithMotions(cancel);
         if (finding is not null)
             review = review with
             {
@@ -297,7 +297,7 @@ internal sealed class AmendCommand(Terminal terminal)
             ["schema"] = "apparat/amend/1",
             ["scenario"] = scenario.Name,
             ["scenario_digest"] = scenario.Digest,
-            ["findings"] = new JsonArray([.. report.Answers.Select(ToJson)]),
+            ["findings"] = JsonArrays.Of(report.Answers, ToJson),
             ["not_looked_into"] = new JsonArray([
                 .. report.Rest.Select(f => new JsonObject
                 {
@@ -317,7 +317,7 @@ internal sealed class AmendCommand(Terminal terminal)
             ["goal"] = answer.Goal.Text(answer.Finding),
             ["candidates"] = answer.Candidates.Length,
             ["every_combination_up_to"] = answer.Tried,
-            ["amendments"] = new JsonArray([.. answer.Remedies.Select(r => ToJson(answer, r))]),
+            ["amendments"] = JsonArrays.Of(answer.Remedies, r => ToJson(answer, r)),
         };
 
     private static Passport PassportOf(AmendAnswer answer, Remedy remedy) =>

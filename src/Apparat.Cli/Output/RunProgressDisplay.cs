@@ -80,7 +80,9 @@ internal abstract class RunProgressDisplay : IProgress<EnsembleProgress>, IDispo
     {
         private const int Width = 24;
 
-        public override void Now(string work) => terminal.Error.Write($"\r{work} ...\u001b[K");
+        private bool _hasDrawn;
+
+        public override void Now(string work) => Draw($"{work} ...");
 
         protected override void Tell(EnsembleProgress value)
         {
@@ -91,10 +93,20 @@ internal abstract class RunProgressDisplay : IProgress<EnsembleProgress>, IDispo
                     : $", version {value.Number} of {value.Of}: {Short(value.World == "as it was" ? "current rules" : value.World)}";
             var line =
                 $"[{new string('#', full)}{new string('.', Width - full)}] {value.Done} of {value.Total} runs{(value.Done == value.Total ? ", working out the answer" : worlds)}";
-            terminal.Error.Write($"\r{line}\u001b[K");
+            Draw(line);
         }
 
-        public override void Clear() => terminal.Error.Write("\r\u001b[K");
+        public override void Clear()
+        {
+            if (_hasDrawn)
+                Draw("");
+        }
+
+        private void Draw(string line)
+        {
+            _hasDrawn = true;
+            terminal.Error.Write($"\r{line}\u001b[K");
+        }
 
         private static string Short(string world) => Terminal.Clean(world.Length <= 32 ? world : world[..29] + "...");
     }

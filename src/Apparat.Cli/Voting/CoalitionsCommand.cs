@@ -40,7 +40,7 @@ internal sealed class CoalitionsCommand(Terminal terminal)
                     terminal.Write(
                         found.Count == 1
                             ? CoalitionReport.ToJson(found[0], listed)
-                            : new JsonArray([.. found.Select(f => CoalitionReport.ToJson(f, listed))])
+                            : JsonArrays.Of(found, f => CoalitionReport.ToJson(f, listed))
                     );
                 else
                     found.ForEach(f => terminal.Show(CoalitionReport.Of(f, listed)));

@@ -75,9 +75,7 @@ internal sealed class PowerCommand(Terminal terminal)
                 if (shown.IsEmpty && parse.GetValue(all))
                     shown = [.. Ids];
                 if (parse.GetValue(json))
-                    terminal.Write(
-                        found.Count == 1 ? PowerReport.ToJson(found[0]) : new JsonArray([.. found.Select(f => PowerReport.ToJson(f))])
-                    );
+                    terminal.Write(found.Count == 1 ? PowerReport.ToJson(found[0]) : JsonArrays.Of(found, f => PowerReport.ToJson(f)));
                 else if (parse.GetValue(csv))
                     terminal.Data(string.Join('\n', found.Select(PowerReport.ToCsv)));
                 else

@@ -99,6 +99,10 @@ public sealed class ByLawDocument
     public ByLawReview Review(CancellationToken cancel = default) =>
         Apparat.Review.Of(DraftOnce(cancel).Scenario, Draft.ReviewSource, cancel);
 
+    /// <summary>The review, with a drafted <see cref="WeakPoint.Motion"/> for its first weak points.</summary>
+    public ByLawReview ReviewWithMotions(CancellationToken cancel = default) =>
+        Apparat.Review.WithMotions(DraftOnce(cancel).Scenario, Draft.ReviewSource, Review(cancel), cancel);
+
     /// <summary>Who can take or keep control of the board, by which steps, and how soon. Answer its questions with <see cref="Confirm(string, MeetingKind?, CancellationToken)"/>.</summary>
     /// <exception cref="ByLawException">There are more members, bodies or seats than the search takes.</exception>
     public ControlAnswer Control(CancellationToken cancel = default) =>

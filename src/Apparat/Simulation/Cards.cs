@@ -5,7 +5,7 @@ public static class Cards
 {
     /// <summary>Simulates settings of the cards.</summary>
     /// <param name="scenario">It must ask a question and declare cards.</param>
-    /// <param name="settings">Which: <see cref="CardStudy.OneByOne"/>, <see cref="CardStudy.All"/> or <see cref="CardStudy.Two"/>.</param>
+    /// <param name="settings">The combinations to simulate. In each, bit <c>i</c> is set if card <c>i</c> is on.</param>
     /// <param name="late">Whether what each card still adds from the question's branch on is asked too.</param>
     /// <param name="seed">Seed of all chance.</param>
     /// <param name="runs">Runs in each setting with all cards, none, all but one or one alone.</param>

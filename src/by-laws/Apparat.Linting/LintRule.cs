@@ -50,14 +50,19 @@ public abstract class LintRule
     public abstract string Source { get; }
 
     /// <summary>Everything it finds in a charter, in the order of the document.</summary>
-    public abstract IEnumerable<Finding> Check(LintContext charter);
+    internal abstract IEnumerable<Finding> Check(LintContext charter);
 
     /// <summary>A finding of this rule.</summary>
     /// <param name="message">What was found, as a sentence without full stop.</param>
     /// <param name="organs">The organs it is about.</param>
     /// <param name="evidence">What it rests on.</param>
     /// <param name="notes">What more there is to say.</param>
-    protected Finding Found(string message, IEnumerable<string> organs, IEnumerable<Evidence> evidence, params IEnumerable<string> notes) =>
+    private protected Finding Found(
+        string message,
+        IEnumerable<string> organs,
+        IEnumerable<Evidence> evidence,
+        params IEnumerable<string> notes
+    ) =>
         new()
         {
             Rule = this,

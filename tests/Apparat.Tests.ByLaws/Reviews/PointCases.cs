@@ -159,7 +159,7 @@ public sealed partial class PointCases
         [
             $"Question ({question.Severity}): {question.Question} [{question.Key}]{Ids(question.ClausesToRead)}",
             Invariant($"  chance {question.Probability:0.00}, gravity {question.Gravity:0.00}")
-                + string.Concat(question.TurnsOn.Select(id => $", {(id == question.Asked ? "asks for" : "turns on")} {id}"))
+                + string.Concat(question.TurnsOn.Select(id => $", {(id == question.AskedAnswerId ? "asks for" : "turns on")} {id}"))
                 + (question.Findings.All(finding => finding.IsQuestion) ? "" : ", counted as a finding"),
         ];
 

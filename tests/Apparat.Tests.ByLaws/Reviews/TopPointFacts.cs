@@ -275,7 +275,7 @@ public sealed class TopPointFacts
     public void A_saved_no_denies_a_power_only_if_that_was_asked(string? asked, bool stays)
     {
         var draft = Draft(Read(Text("The Board may expel a member who is on probation.")));
-        var question = ReviewOf(draft).Questions.Single(q => q.Key == "CAP003:Board") with { Asked = asked };
+        var question = ReviewOf(draft).Questions.Single(q => q.Key == "CAP003:Board") with { AskedAnswerId = asked };
         var file = System.Text.Encoding.UTF8.GetBytes(
             AnswersFile.Write(SavedAnswersEditor.Verdict(draft.Reading, question, isThere: false))
         );

@@ -42,7 +42,7 @@ public static class Explain
         CancellationToken cancel = default
     ) => Run(scenario, fit: null, seed, sizes, runner, progress, cancel);
 
-    /// <summary>Explains an outcome with a fit to the record, from <see cref="Fit.Run"/> or <see cref="FitFile.Find"/>; null for none.</summary>
+    /// <summary>Explains an outcome with a fit to the record, from <see cref="Fit.Run"/>; null for none.</summary>
     public static async Task<Explanation> Run(
         Scenario scenario,
         FitResult? fit,

@@ -95,7 +95,7 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
     }
 
     private SimulationResults AsShown(SimulationResults saved, Frame frame) =>
-        (request.NeedsStudy ? saved : saved.InShortIfMissed()).AsKnown(frame.Command);
+        (request.NeedsStudy || request.IsOnSite ? saved : saved.InShortIfMissed()).AsKnown(frame.Command);
 
     private async Task<ExplainResult> Renew(Scenario scenario, CaseAnswer answer, FitResult? fit, int runs, Frame frame)
     {

@@ -121,7 +121,7 @@ internal sealed partial class ResultColumns
             ["tables"] = new JsonObject(
                 Tables
                     .OrderBy(t => t.Key, StringComparer.Ordinal)
-                    .Select(t => KeyValuePair.Create(t.Key, (JsonNode?)new JsonArray([.. t.Value.Select(ToJson)])))
+                    .Select(t => KeyValuePair.Create(t.Key, (JsonNode?)JsonArrays.Of(t.Value, ToJson)))
             ),
         };
 

@@ -307,7 +307,7 @@ internal sealed class ResultFolder : IAsyncDisposable
             ["results_version"] = ProgramVersion.Results,
             ["scenario"] = scenario.Name,
             ["scenario_digest"] = scenario.Digest,
-            ["worlds"] = new JsonArray([.. summary.Worlds.Select(w => JsonValue.Create(w.World))]),
+            ["worlds"] = JsonArrays.Of(summary.Worlds, w => JsonValue.Create(w.World)),
             ["seed"] = order.Seed,
             ["runs"] = summary.Runs,
             ["slice"] = order.Slice is { } s ? s.ToString() : null,
@@ -315,8 +315,8 @@ internal sealed class ResultFolder : IAsyncDisposable
             ["is_precise"] = order.Until is null ? null : summary.IsPrecise,
             ["fingerprint"] = summary.Fingerprint.ToString(),
             ["calibrated"] = false,
-            ["priors"] = new JsonArray([.. world.Parameters.Select(p => PriorOf(world, scenario, p))]),
-            ["sources"] = new JsonArray([.. scenario.Sources.Select(SourceOf)]),
+            ["priors"] = JsonArrays.Of(world.Parameters, p => PriorOf(world, scenario, p)),
+            ["sources"] = JsonArrays.Of(scenario.Sources, SourceOf),
         };
     }
 

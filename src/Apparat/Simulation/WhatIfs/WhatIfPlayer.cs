@@ -51,7 +51,9 @@ internal sealed class WhatIfPlayer(WhatIfRequest request, Simulator simulator, C
         var job = JobComparison.Of(scenario, played.Baseline, played.Change);
         EnsemblePlan?[] wanted = [Plan(played.Baseline), Plan(played.Change), later, job is null ? null : Plan(job.Change)];
         var missing = wanted.OfType<EnsemblePlan>().Where(plan => request.IsFresh || !saved.ContainsKey(plan.WorldName)).ToArray();
-        var simulated = await SimulationResults.Simulate(missing, new(), simulator.Runner(), simulator.Progress, cancel);
+        var simulated = missing is []
+            ? []
+            : await SimulationResults.Simulate(missing, new(), simulator.Runner(), simulator.Progress, cancel);
         cancel.ThrowIfCancellationRequested();
         var wording = new ChangeEffectWording(scenario, Outcomes(before), Outcomes(after), played.Baseline)
         {

@@ -61,7 +61,7 @@ internal static class CoalitionReport
             ["rule"] = game.Rule,
             ["minimal_winning_kinds"] = findings.Boundary?.MinimalWinning.Length,
             ["minimal_winning"] = findings.Boundary is { } b
-                ? new JsonArray([.. b.MinimalWinning.Take(listed).Select(c => Counts(game, simple, c))])
+                ? JsonArrays.Of(b.MinimalWinning.Take(listed), c => Counts(game, simple, c))
                 : null,
             ["maximal_losing_kinds"] = findings.Boundary?.MaximalLosing.Length,
             ["has_veto"] = findings.Nakamura is { } known ? known == int.MaxValue : null,
@@ -72,7 +72,7 @@ internal static class CoalitionReport
                     .. d.Rules.Select(r => new JsonObject
                     {
                         ["quota"] = Whole(r.Quota),
-                        ["weights"] = new JsonArray([.. r.Weights.Select(Whole)]),
+                        ["weights"] = JsonArrays.Of(r.Weights.Select(Whole)),
                     }),
                 ])
                 : null,
@@ -80,11 +80,9 @@ internal static class CoalitionReport
             ["alpha"] = Invariant($"{findings.Alpha.Numerator}/{findings.Alpha.Denominator}"),
             ["any_of_equal_power"] = findings.AnyOf,
             ["ultimate_ruling_coalitions_in_all"] = ruling?.Ties,
-            ["ultimate_ruling_coalitions"] = ruling is null ? null : new JsonArray([.. ruling.Ultimate.Select(c => Names(findings, c))]),
+            ["ultimate_ruling_coalitions"] = ruling is null ? null : JsonArrays.Of(ruling.Ultimate, c => Names(findings, c)),
             ["self_enforcing"] = ruling?.SelfEnforcing,
-            ["self_enforcing_weakest"] = ruling is null
-                ? null
-                : new JsonArray([.. ruling.Smallest.Take(listed).Select(c => Names(findings, c))]),
+            ["self_enforcing_weakest"] = ruling is null ? null : JsonArrays.Of(ruling.Smallest.Take(listed), c => Names(findings, c)),
             ["is_fragile"] = ruling?.IsFragile,
         };
     }
@@ -258,7 +256,7 @@ internal static class CoalitionReport
                 .Where(x => x.k > 0)
                 .Select(x => new JsonObject
                 {
-                    ["players"] = new JsonArray([.. simple.Classes[x.c].Members.Select(i => game.Players[i].Name)]),
+                    ["players"] = JsonArrays.Of(simple.Classes[x.c].Members, i => game.Players[i].Name),
                     ["taken"] = x.k,
                     ["of"] = simple.Classes[x.c].Count,
                 }),

@@ -129,7 +129,7 @@ internal static class ControlReport
                     ["at_threshold"] = c.At(threshold),
                 }),
             ]),
-            ["circles"] = new JsonArray([.. holdings.Circles().Select(c => Names(c))]),
+            ["circles"] = JsonArrays.Of(holdings.Circles(), c => Names(c)),
         };
 
         string Name(OrganId organ) => holdings.Charter[organ].Name;

@@ -110,7 +110,7 @@ internal static class PowerReport
             ["game"] = game.Name,
             ["rule"] = game.Rule,
             ["source"] = game.Source,
-            ["clauses"] = new JsonArray([.. findings.Clauses.Select(c => c.Text)]),
+            ["clauses"] = JsonArrays.Of(findings.Clauses, c => c.Text),
             ["size"] = game.Size,
             ["kinds"] = answer.Simple.Classes.Length,
             ["method"] = new JsonObject

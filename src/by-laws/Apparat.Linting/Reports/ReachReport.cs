@@ -47,7 +47,7 @@ internal static class ReachReport
             },
             ["acts"] = answer.Verdict == ReachVerdict.Yes ? answer.Steps.Length : null,
             ["is_shortest"] = answer.Verdict == ReachVerdict.Yes ? answer.IsShortest : null,
-            ["steps"] = new JsonArray([.. answer.Steps.Select(Step)]),
+            ["steps"] = JsonArrays.Of(answer.Steps, Step),
             ["proof"] = new JsonArray([
                 .. answer.Proof.Select(p => new JsonObject
                 {

@@ -14,7 +14,7 @@ internal sealed class ActingWithoutLimit : LintRule
 
     public override string Source => "O'Connell 2020, \"Actings\"";
 
-    public override IEnumerable<Finding> Check(LintContext charter) =>
+    internal override IEnumerable<Finding> Check(LintContext charter) =>
         from casual in charter.Casual
         where !casual.Rule.Tails.Any(t => t.Ends is not null)
         let stay = CaptureTime.LongestStay(charter.Graph, charter.Charter[casual.Target])

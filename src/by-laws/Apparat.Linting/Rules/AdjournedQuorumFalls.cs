@@ -11,7 +11,7 @@ internal sealed class AdjournedQuorumFalls : LintRule
 
     public override string Source => "By-laws of a Scottish statutory board, reconvened quorum";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, norm) in charter.Norms<QuorumNorm>().Where(q => q.Norm.Adjourned))
         {

@@ -11,7 +11,7 @@ internal sealed class AdmitsItsOwnElectors : LintRule
 
     public override string Source => "NSW model constitution for associations: the committee decides applications";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (
             var (name, _, norm) in charter.Norms<AdmissionNorm>().Where(a => charter.Graph[a.Norm.By] != charter.Graph[a.Norm.Members])

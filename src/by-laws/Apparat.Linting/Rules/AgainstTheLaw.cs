@@ -11,7 +11,7 @@ internal sealed class AgainstTheLaw : LintRule
 
     public override string Source => "California Corporations Code, s. 5151(e), limits on by-laws";
 
-    public override IEnumerable<Finding> Check(LintContext charter) =>
+    internal override IEnumerable<Finding> Check(LintContext charter) =>
         charter.Conflicts.Select(conflict =>
             Found(
                 $"Clause {charter.Said(conflict.Provision).Clause} {conflict.Difference} ({conflict.Section})",

@@ -11,7 +11,7 @@ internal sealed class AgendaMonopoly : LintRule
 
     public override string Source => "Romer and Rosenthal 1978, \"agenda control\"";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var agenda in charter.Graph.Edges.Where(e => e.Hold == Hold.Agenda).GroupBy(e => e.Held))
         {

@@ -11,7 +11,7 @@ internal sealed class AmendingNoHarder : LintRule
 
     public override string Source => "Elster 2000, \"Ulysses Unbound\": constitutions that bind their makers";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, rule, norm) in charter.Norms<AmendmentNorm>())
         {

@@ -11,7 +11,7 @@ internal sealed class BlocksOwnRemoval : LintRule
 
     public override string Source => "Robert's Rules of Order, section 45, voting on a question of direct personal interest";
 
-    public override IEnumerable<Finding> Check(LintContext charter) =>
+    internal override IEnumerable<Finding> Check(LintContext charter) =>
         from removal in charter.Graph.Edges.Where(e => e.Hold is Hold.Remove or Hold.Expel && e.From == e.To).DistinctBy(e => e.Provision)
         let rule = charter.Graph.Index[removal.Provision].Head
         let size = charter.SizeOf(removal.Holder)

@@ -11,7 +11,7 @@ internal sealed class ClosedCircle : LintRule
 
     public override string Source => "Daniels 1960, \"circular flow of power\"";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var group in charter.Groups())
         {

@@ -11,7 +11,7 @@ internal sealed class CountsOwnVotes : LintRule
 
     public override string Source => "Robert's Rules of Order, section 45, tellers";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, norm) in charter.Norms<CountNorm>())
         {

@@ -12,7 +12,7 @@ internal sealed class DecidesWithoutMinority : LintRule
     public override string Source =>
         "Delaware General Corporation Law, section 141(f): a board acts without a meeting only if all its members consent";
 
-    public override IEnumerable<Finding> Check(LintContext charter) =>
+    internal override IEnumerable<Finding> Check(LintContext charter) =>
         from written in charter.Norms<WrittenConsentNorm>()
         let body = written.Norm.Body
         let needed = written.Norm.Majority.Needed(charter.SizeOf(body))

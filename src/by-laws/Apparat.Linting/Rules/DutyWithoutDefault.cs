@@ -11,7 +11,7 @@ internal sealed class DutyWithoutDefault : LintRule
 
     public override string Source => "UK Companies Act 2006, s. 305: members call it if the directors do not";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, norm) in charter.Norms<CallNorm>().Where(c => c.Norm.Duty))
         {

@@ -11,7 +11,7 @@ internal sealed class EasyDissolution : LintRule
 
     public override string Source => "German Civil Code, section 41: the members dissolve an association, by three quarters of the votes";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, rule, norm) in charter.Norms<DissolutionNorm>())
         {

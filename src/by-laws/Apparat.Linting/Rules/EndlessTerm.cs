@@ -11,7 +11,7 @@ internal sealed class EndlessTerm : LintRule
 
     public override string Source => "Brutus XV, 1788, on judges whom no power can control";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var organ in charter.FilledOrgans.Where(o => !charter.HasTerm(o)))
         {

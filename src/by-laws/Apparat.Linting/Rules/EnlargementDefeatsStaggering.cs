@@ -11,7 +11,7 @@ internal sealed class EnlargementDefeatsStaggering : LintRule
 
     public override string Source => "Airgas v. Air Products 2010-11, on classified boards";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (staggered, _, rotation) in charter.Norms<RotationNorm>())
         {

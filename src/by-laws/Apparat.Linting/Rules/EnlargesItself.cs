@@ -11,7 +11,7 @@ internal sealed class EnlargesItself : LintRule
 
     public override string Source => "Judicial Procedures Reform Bill of 1937, \"court-packing\"";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, rule) in charter.Rules)
         {

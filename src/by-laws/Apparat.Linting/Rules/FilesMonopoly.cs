@@ -11,7 +11,7 @@ internal sealed class FilesMonopoly : LintRule
 
     public override string Source => "Weber 1922, official secrets; Daniels 1960";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var alone = charter
             .Files.Where(e => e.From != e.To)

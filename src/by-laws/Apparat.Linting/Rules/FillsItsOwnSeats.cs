@@ -11,7 +11,7 @@ internal sealed class FillsItsOwnSeats : LintRule
 
     public override string Source => "Michels 1911, co-optation";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var node in charter.Graph.Nodes)
         {

@@ -11,7 +11,7 @@ internal sealed class FloodableRoll : LintRule
 
     public override string Source => "Labour Party leadership election 2016, freeze date";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var waiting = charter.Norms<WaitingNorm>().Select(n => charter.Graph.WhoMeets(n.Norm.Members)).ToHashSet();
         // Votes that organs hold are bought and sold; nobody comes by them by joining.

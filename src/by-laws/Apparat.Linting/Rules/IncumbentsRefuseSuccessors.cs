@@ -11,7 +11,7 @@ internal sealed class IncumbentsRefuseSuccessors : LintRule
 
     public override string Source => "Powell v. McCormack 1969: a house may not refuse members who were duly elected";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var consents in charter.Graph.Edges.Where(e => e.Hold == Hold.Confirm).GroupBy(e => (e.Provision, e.Holder, e.Held)))
         {

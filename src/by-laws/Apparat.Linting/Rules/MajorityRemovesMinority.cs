@@ -13,7 +13,7 @@ internal sealed class MajorityRemovesMinority : LintRule
 
     public override string Source => "US Constitution, art. I s. 5: expelling a member takes two thirds";
 
-    public override IEnumerable<Finding> Check(LintContext charter) =>
+    internal override IEnumerable<Finding> Check(LintContext charter) =>
         from said in charter.Rules
         where said.Rule is Power && said.Rule.Tails.All(t => t.Assent is null)
         let body = ((Power)said.Rule).Holder

@@ -13,7 +13,7 @@ internal sealed class NoAffiliationCap : LintRule
 
     public override string Source => "GNOME Foundation by-laws, affiliation cap";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, rule) in charter.Rules)
         {

@@ -11,7 +11,7 @@ internal sealed class NoWayToRemove : LintRule
 
     public override string Source => "Ferejohn 1986, \"electoral control\"";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var organ in charter.FilledOrgans.Where(o => charter.HasTerm(o) && !charter.RemoversOf(o).Any()))
         {

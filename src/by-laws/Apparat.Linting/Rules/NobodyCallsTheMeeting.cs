@@ -17,7 +17,7 @@ internal sealed class NobodyCallsTheMeeting : LintRule
 
     public override string Source => "UK Companies Act 2006, s. 303: members may require a meeting";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var removals = charter
             .Graph.Edges.Where(e => e.Hold is Hold.Remove or Hold.Expel && !charter.SameMeet(e.Holder, e.Held))

@@ -11,7 +11,7 @@ internal sealed class NobodyFills : LintRule
 
     public override string Source => "Fuller 1964, laws that cannot be complied with";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var filled = charter.Filled.ToHashSet();
         foreach (var organ in charter.Graph.Organs.Where(o => o.Joins.IsEmpty && o.Count is null && !filled.Contains(o.Id)))

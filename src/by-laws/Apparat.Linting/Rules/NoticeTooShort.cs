@@ -11,7 +11,7 @@ internal sealed class NoticeTooShort : LintRule
 
     public override string Source => "Robert's Rules of Order, section 46, nominations";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, rule, norm) in charter.Norms<NominationNorm>())
         {

@@ -13,7 +13,7 @@ internal sealed class OnePersonRemovesTheElected : LintRule
 
     public override string Source => "Shugart and Carey 1992, powers of dismissal";
 
-    public override IEnumerable<Finding> Check(LintContext charter) =>
+    internal override IEnumerable<Finding> Check(LintContext charter) =>
         from removal in charter.Graph.Edges
         where removal.Hold is Hold.Remove or Hold.Expel
         where charter.SizeOf(removal.Holder) == 1 && charter.Charter[removal.Held] is { Seats: > 1, Count: null }

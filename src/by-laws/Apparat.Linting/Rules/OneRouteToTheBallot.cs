@@ -11,7 +11,7 @@ internal sealed class OneRouteToTheBallot : LintRule
 
     public override string Source => "By-laws of IIBA and ACLU of Minnesota, nomination by petition";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var nominations = charter.Norms<NominationNorm>().ToLookup(n => n.Norm.To);
         var lists = charter.Graph.Edges.Where(e => e.Hold == Hold.List && e.Decides).ToLookup(e => e.Held);

@@ -11,7 +11,7 @@ internal sealed class OverrideBlocked : LintRule
 
     public override string Source => "US Constitution, art. I s. 7, where the overridden has no vote";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var vetoes = charter.Norms<VetoNorm>().Where(v => !v.Norm.Overrides).ToList();
         foreach (var (name, rule, norm) in charter.Norms<VetoNorm>().Where(v => v.Norm.Overrides))

@@ -11,7 +11,7 @@ internal sealed class OverseerChosenByOverseen : LintRule
 
     public override string Source => "Fama and Jensen 1983, \"separation of decision and control\"";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var pairs = charter
             // One of many in a joint meeting oversees nobody alone, nor chooses anybody.

@@ -11,7 +11,7 @@ internal sealed class OwnAppealJudge : LintRule
 
     public override string Source => "Dr Bonham's Case 1610: nobody may judge in their own cause";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, norm) in charter.Norms<AppealNorm>())
         {

@@ -13,7 +13,7 @@ internal sealed class OwnMaster : LintRule
 
     public override string Source => "Bebchuk, Kraakman and Triantis 2000, cross-ownership";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var held = charter.Norms<HoldingNorm>().ToList();
         // Giving away more votes than there are is a mistake in the charter, which `control` reports.

@@ -11,7 +11,7 @@ internal sealed class PostponableMeeting : LintRule
 
     public override string Source => "UK Companies Act 2006, s. 303: members may require a meeting";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, norm) in charter.Norms<CallNorm>().Where(c => c.Norm.AtMostApart is null))
         {

@@ -7,7 +7,7 @@ internal abstract class ProofreadingRule(DraftingSlipKind kind) : LintRule
 
     public override string Source => "Common practice in proofreading legal documents";
 
-    public override IEnumerable<Finding> Check(LintContext charter) =>
+    internal override IEnumerable<Finding> Check(LintContext charter) =>
         charter.Slips.Where(slip => slip.Kind == kind).Select(slip => Found(slip.Message, [], slip.Quotes));
 }
 

@@ -11,7 +11,7 @@ internal sealed class QuorumBreakable : LintRule
 
     public override string Source => "Quorum-busting in legislatures: Oregon 2019-23, Texas 2021";
 
-    public override IEnumerable<Finding> Check(LintContext charter) => OfBodies(charter).Concat(OfMatters(charter));
+    internal override IEnumerable<Finding> Check(LintContext charter) => OfBodies(charter).Concat(OfMatters(charter));
 
     // Only where staying away takes fewer people than voting no.
     private IEnumerable<Finding> OfMatters(LintContext charter) =>

@@ -11,7 +11,7 @@ internal sealed class QuorumTooSmall : LintRule
 
     public override string Source => "Robert's Rules of Order, section 40, quorum";
 
-    public override IEnumerable<Finding> Check(LintContext charter) => OfBodies(charter).Concat(OfMatters(charter));
+    internal override IEnumerable<Finding> Check(LintContext charter) => OfBodies(charter).Concat(OfMatters(charter));
 
     private static string Turnout(LintContext charter, OrganId body) =>
         $"usually only {charter.UsuallyPresent(body)} come"

@@ -13,7 +13,7 @@ internal sealed class RequisitionTooHard : LintRule
 
     public override string Source => "German Civil Code, s. 37: a tenth may demand a meeting";
 
-    public override IEnumerable<Finding> Check(LintContext charter) =>
+    internal override IEnumerable<Finding> Check(LintContext charter) =>
         from demand in charter.Norms<InitiativeNorm>()
         where charter.IsMembership(demand.Norm.Who.Of) && charter.SameMeet(demand.Norm.Who.Of, demand.Norm.On)
         group demand by demand.Norm.Who.Of into demands

@@ -11,7 +11,7 @@ internal sealed class SelectorsAppointedMidTerm : LintRule
 
     public override string Source => "NSW model constitution for associations, casual vacancies";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var fills = charter.Graph.Edges.Where(e => e.Hold == Hold.Fill).ToLookup(e => e.Provision);
         foreach (var casual in charter.Casual.SelectMany(c => fills[c.Name]))

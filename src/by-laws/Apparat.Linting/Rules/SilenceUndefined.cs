@@ -11,7 +11,7 @@ internal sealed class SilenceUndefined : LintRule
 
     public override string Source => "US Constitution, art. I s. 7, where silence is defined";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var consents in charter.Graph.Edges.Where(e => e.Hold == Hold.Confirm).GroupBy(e => (e.Provision, e.Holder)))
         {

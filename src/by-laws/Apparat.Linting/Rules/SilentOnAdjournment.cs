@@ -13,7 +13,7 @@ internal sealed class SilentOnAdjournment : LintRule
 
     public override string Source => "By-laws of a Scottish statutory board, reconvened quorum";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (
             var (name, _, norm) in charter.Norms<QuorumNorm>().Where(q => !q.Norm.Adjourned && charter.Charter[q.Norm.Of].Count is not null)

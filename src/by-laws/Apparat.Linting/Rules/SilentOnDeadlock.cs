@@ -13,7 +13,7 @@ internal sealed class SilentOnDeadlock : LintRule
 
     public override string Source => "By-laws of a Scottish statutory board, casting vote";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var settled = charter.Norms<CastingVoteNorm>().Select(c => c.Norm.Body).ToHashSet();
         var even = charter

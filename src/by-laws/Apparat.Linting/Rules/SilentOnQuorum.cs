@@ -13,7 +13,7 @@ internal sealed class SilentOnQuorum : LintRule
 
     public override string Source => "Robert's Rules of Order, section 40, quorum";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var known = charter.Norms<QuorumNorm>().Select(q => charter.Graph.WhoMeets(q.Norm.Body)).ToHashSet();
         // An electorate of millions votes and does not meet; where votes are counted against all who might vote, absence is a no.

@@ -13,7 +13,7 @@ internal sealed class SilentOnVacancy : LintRule
 
     public override string Source => "NSW model constitution for associations, casual vacancies";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var casual = charter
             .Rules.Select(r => r.Rule)

@@ -11,7 +11,7 @@ internal sealed class SingleSource : LintRule
 
     public override string Source => "Weber 1922, official secrets; Aghion and Tirole 1997";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var papers in charter.Files.Where(e => e.From != e.To).GroupBy(e => e.To))
         {

@@ -11,7 +11,7 @@ internal sealed class UnlimitedProxies : LintRule
 
     public override string Source => "UK Companies Act 2006, s. 324, proxies";
 
-    public override IEnumerable<Finding> Check(LintContext charter) =>
+    internal override IEnumerable<Finding> Check(LintContext charter) =>
         from proxies in charter.Norms<ProxyNorm>()
         where proxies.Norm is { AtMost: null, Directed: false }
         select Found(

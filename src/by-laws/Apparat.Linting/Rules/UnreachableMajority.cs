@@ -11,7 +11,7 @@ internal sealed class UnreachableMajority : LintRule
 
     public override string Source => "Robert's Rules of Order, section 44, bases of a vote";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, rule) in charter.Rules)
         {

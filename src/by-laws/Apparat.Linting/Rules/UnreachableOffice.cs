@@ -11,7 +11,7 @@ internal sealed class UnreachableOffice : LintRule
 
     public override string Source => "Fuller 1964, laws that cannot be complied with";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         var asked = charter.Norms<EligibilityNorm>().ToList();
         // Ways into a seat, each from a pool; an organ that can also be filled from anywhere has none here.

@@ -11,7 +11,7 @@ internal sealed class VacanciesBreakQuorum : LintRule
 
     public override string Source => "UK model articles for private companies, article 11: fewer directors than the quorum";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         foreach (var (name, _, quorum) in charter.Norms<QuorumNorm>().Where(q => !q.Norm.Adjourned && q.Norm.Of == q.Norm.Body))
         {

@@ -11,7 +11,7 @@ internal sealed class VacanciesReachMajority : LintRule
 
     public override string Source => "NSW model constitution for associations, casual vacancies";
 
-    public override IEnumerable<Finding> Check(LintContext charter)
+    internal override IEnumerable<Finding> Check(LintContext charter)
     {
         // What one clause says of several parts of a body counts together, against the majority of the whole.
         foreach (

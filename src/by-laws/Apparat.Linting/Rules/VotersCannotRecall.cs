@@ -13,7 +13,7 @@ internal sealed class VotersCannotRecall : LintRule
 
     public override string Source => "UK Companies Act 2006, s. 168: members may remove a director";
 
-    public override IEnumerable<Finding> Check(LintContext charter) =>
+    internal override IEnumerable<Finding> Check(LintContext charter) =>
         from body in charter.FilledOrgans
         where body.Seats > 1 && charter.HasTerm(body)
         let removers = charter.RemoversOf(body).ToList()

@@ -11,7 +11,7 @@ internal sealed class VotesLostAtOnce : LintRule
 
     public override string Source => "Robert's Rules of Order, section 45, voting rights of a member in arrears";
 
-    public override IEnumerable<Finding> Check(LintContext charter) =>
+    internal override IEnumerable<Finding> Check(LintContext charter) =>
         from arrears in charter.Norms<ArrearsNorm>()
         where arrears.Norm.Grace is null
         let members = arrears.Norm.Members

@@ -1,7 +1,7 @@
 namespace Apparat.Linting;
 
 /// <summary>A charter as rules see it: its graph, its sentences, and the analyses that several rules share, each worked out once when asked for.</summary>
-public sealed class LintContext
+internal sealed class LintContext
 {
     // What each search of captures may take in any case.
     private const long LeastWork = 200_000;
@@ -35,7 +35,7 @@ public sealed class LintContext
     /// <param name="wording">The sentence of a rule by its name, such as <c>C2</c>; null to show the clause's own words.</param>
     /// <param name="priorOf">The prior in force for a parameter; null for its own.</param>
     /// <param name="from">The day from which attackers set out; null to count months only.</param>
-    internal LintContext(
+    public LintContext(
         Charter charter,
         Func<string, string>? wording = null,
         Func<Parameter, Distribution>? priorOf = null,
@@ -88,40 +88,40 @@ public sealed class LintContext
         );
     }
 
-    internal Charter Charter { get; }
+    public Charter Charter { get; }
 
     /// <summary>Who has which hold on whom.</summary>
-    internal InfluenceGraph Graph { get; }
+    public InfluenceGraph Graph { get; }
 
     /// <summary>The prior in force for a parameter.</summary>
-    internal Func<Parameter, Distribution> PriorOf { get; }
+    public Func<Parameter, Distribution> PriorOf { get; }
 
     /// <summary>The day from which attackers set out; null if none is known.</summary>
-    internal DateOnly? From { get; }
+    public DateOnly? From { get; }
 
     /// <summary>
     /// The only measures wanted of a finding, by name, where thousands of charters are looked at for one threshold: stories, notes and
     /// cuts are then left out. Null for everything.
     /// </summary>
-    internal IReadOnlySet<string>? Only { get; init; }
+    public IReadOnlySet<string>? Only { get; init; }
 
     /// <summary>The sentences that gave way to a binding law.</summary>
-    internal IReadOnlyList<LawConflict> Conflicts { get; init; } = [];
+    public IReadOnlyList<LawConflict> Conflicts { get; init; } = [];
 
     /// <summary>What proofreading found in the document; empty if there is only a scenario.</summary>
-    internal IReadOnlyList<DraftingSlip> Slips { get; init; } = [];
+    public IReadOnlyList<DraftingSlip> Slips { get; init; } = [];
 
     /// <summary>Cancels the analysis.</summary>
-    internal CancellationToken Cancel { get; init; }
+    public CancellationToken Cancel { get; init; }
 
     /// <summary>The charter as a captor sees it.</summary>
-    internal CaptureGame Game => _game.Value;
+    public CaptureGame Game => _game.Value;
 
     /// <summary>Every rule with the name by which it is struck and its clause, in the order of the document.</summary>
-    internal IEnumerable<(string Name, Clause Clause, Rule Rule)> Rules => _rules.Value;
+    public IEnumerable<(string Name, Clause Clause, Rule Rule)> Rules => _rules.Value;
 
     /// <summary>What the charter lays down beside holds, of one kind, with the rule that does.</summary>
-    internal IEnumerable<(string Name, Rule Rule, TNorm Norm)> Norms<TNorm>()
+    public IEnumerable<(string Name, Rule Rule, TNorm Norm)> Norms<TNorm>()
         where TNorm : Norm
     {
         if (!_normsOf.TryGetValue(typeof(TNorm), out var known))
@@ -133,18 +133,18 @@ public sealed class LintContext
     }
 
     /// <summary>The same of one organ, or of a meeting of the same people.</summary>
-    internal IEnumerable<(string Name, TNorm Norm)> NormsOn<TNorm>(OrganId? organ)
+    public IEnumerable<(string Name, TNorm Norm)> NormsOn<TNorm>(OrganId? organ)
         where TNorm : Norm =>
         organ is { } about
             ? Graph.Index.NormsAbout(Graph.WhoMeets(about)).Where(n => n.Norm is TNorm).Select(n => (n.Name, (TNorm)n.Norm))
             : [];
 
     /// <summary>Names of the rules that lay down something of a kind.</summary>
-    internal ImmutableHashSet<string> NamesOf<TNorm>()
+    public ImmutableHashSet<string> NamesOf<TNorm>()
         where TNorm : Norm => [.. Norms<TNorm>().Select(n => n.Name)];
 
     /// <summary>Holds on what an organ knows, rolls of voters and counts of votes excluded.</summary>
-    internal IEnumerable<InfluenceEdge> Files
+    public IEnumerable<InfluenceEdge> Files
     {
         get
         {
@@ -154,7 +154,7 @@ public sealed class LintContext
     }
 
     /// <summary>How many sit in an organ: members at the average of their prior, seats with those of a joint meeting.</summary>
-    internal int SizeOf(OrganId organ)
+    public int SizeOf(OrganId organ)
     {
         if (!_sizes.TryGetValue(organ, out var size))
             _sizes[organ] = size =
@@ -165,24 +165,23 @@ public sealed class LintContext
     }
 
     /// <summary>An organ with as many seats as people sit in it, also where its members are counted.</summary>
-    internal Organ Seated(OrganId organ) =>
-        Charter[organ] is { Count: not null } body ? body with { Seats = SizeOf(organ) } : Charter[organ];
+    public Organ Seated(OrganId organ) => Charter[organ] is { Count: not null } body ? body with { Seats = SizeOf(organ) } : Charter[organ];
 
     /// <summary>How many usually turn up, on average; all where no turnout is given. Votes that an organ holds are always cast.</summary>
-    internal int UsuallyPresent(OrganId organ) =>
+    public int UsuallyPresent(OrganId organ) =>
         Graph.WhoMeets(organ) is var members && Charter[members].Joins is { IsEmpty: false } parts ? parts.Sum(UsuallyPresent)
         : Charter[members].Turnout is null && !NormsOn<ArrearsNorm>(members).Any() ? SizeOf(members)
         : Meeting(members, Majority.Simple).Present;
 
     /// <summary>How many can count towards a quorum at a usual meeting: those who come, and the absent whose proxies they may hold.</summary>
-    internal int MostRepresented(OrganId organ) =>
+    public int MostRepresented(OrganId organ) =>
         NormsOn<ProxyNorm>(organ)
             .Select(p => (int)Math.Min(SizeOf(organ), UsuallyPresent(organ) * (1L + (p.Norm.AtMost ?? int.MaxValue))))
             .DefaultIfEmpty(Charter[organ].Joins is { IsEmpty: false } parts ? parts.Sum(MostRepresented) : UsuallyPresent(organ))
             .Min();
 
     /// <summary>How many must be present for a decision under a rule: its own quorum or that of the body, whichever is higher.</summary>
-    internal int QuorumFor(Rule rule) =>
+    public int QuorumFor(Rule rule) =>
         NormsOn<QuorumNorm>(rule.Decider)
             .Where(q => !q.Norm.Adjourned)
             .Select(q => q.Norm.Least.In(SizeOf(q.Norm.Of)))
@@ -190,16 +189,16 @@ public sealed class LintContext
             .Max();
 
     /// <summary>True if votes go by shares, so that one person may have many.</summary>
-    internal bool ByShares(OrganId body) => _byShares.Value.Contains(Graph.WhoMeets(body));
+    public bool ByShares(OrganId body) => _byShares.Value.Contains(Graph.WhoMeets(body));
 
     /// <summary>True if seats are those of ordinary members, who count only when they turn up.</summary>
-    internal bool IsOfMembers(SeatClass seats) => seats.Organ is { } organ && Charter[organ].Count is not null;
+    public bool IsOfMembers(SeatClass seats) => seats.Organ is { } organ && Charter[organ].Count is not null;
 
     /// <summary>True if the same come to both: an annual meeting of the members alone is a meeting of the members.</summary>
-    internal bool SameMeet(OrganId? one, OrganId? other) => one is { } a && other is { } b && Graph.WhoMeets(a) == Graph.WhoMeets(b);
+    public bool SameMeet(OrganId? one, OrganId? other) => one is { } a && other is { } b && Graph.WhoMeets(a) == Graph.WhoMeets(b);
 
     /// <summary>A meeting of members at the means of their number and turnout.</summary>
-    internal MemberMeeting Meeting(OrganId members, Majority majority)
+    public MemberMeeting Meeting(OrganId members, Majority majority)
     {
         if (!_meetings.TryGetValue((members, majority), out var meeting))
             _meetings[(members, majority)] = meeting = MemberMeeting.Of(Graph, members, majority, Mean);
@@ -207,7 +206,7 @@ public sealed class LintContext
     }
 
     /// <summary><see cref="IndependentTurnover.Months"/>, which sums a long series that every story asks for again.</summary>
-    internal double MonthsToVacate(int seats, int needed, double turnover)
+    public double MonthsToVacate(int seats, int needed, double turnover)
     {
         if (!_monthsToVacate.TryGetValue((seats, needed, turnover), out var months))
             _monthsToVacate[(seats, needed, turnover)] = months = IndependentTurnover.Months(seats, needed, turnover);
@@ -215,34 +214,34 @@ public sealed class LintContext
     }
 
     /// <summary>The votes that carry a motion at a usual meeting, and the votes cast there. Nobody gathers proxies for it.</summary>
-    internal (int Needed, int Present) VotesFor(OrganId body, Majority majority, Rule? under = null) =>
+    public (int Needed, int Present) VotesFor(OrganId body, Majority majority, Rule? under = null) =>
         Charter[Graph.WhoMeets(body)].Count is null
             ? (majority.Needed(SizeOf(body)), SizeOf(body))
             : ((Meeting(body, majority).Under(under) with { Proxies = 0 }).Insiders ?? SizeOf(body) + 1, UsuallyPresent(body));
 
     /// <summary>Elections in which a body votes, also as a meeting of its own, by the name of their rule; that which takes the fewest votes first.</summary>
-    internal IEnumerable<(string Name, Majority Majority)> ElectionsBy(OrganId voters) =>
+    public IEnumerable<(string Name, Majority Majority)> ElectionsBy(OrganId voters) =>
         _elections.Value[Graph.WhoMeets(voters)].OrderBy(e => e.Majority.Needed(SizeOf(voters)));
 
     /// <summary>As many seats of a body of members as carry its votes, had from a month on: where an attack by them starts.</summary>
-    internal (SeatClass Class, int Seats, int Month) Voting(OrganId members, Majority majority, int month) =>
+    public (SeatClass Class, int Seats, int Month) Voting(OrganId members, Majority majority, int month) =>
         (Game.Classes.First(c => c.Organ == Graph.WhoMeets(members)), Meeting(members, majority).Insiders ?? SizeOf(members), month);
 
     /// <summary>Holds of those who choose an organ or can remove its members, from outside it.</summary>
-    internal IEnumerable<InfluenceEdge> JudgesOf(OrganId organ) => _judging.Value[Graph[organ].Index];
+    public IEnumerable<InfluenceEdge> JudgesOf(OrganId organ) => _judging.Value[Graph[organ].Index];
 
     /// <summary>The holds by which one node ordinarily fills another.</summary>
-    internal IEnumerable<InfluenceEdge> OrdinaryBetween(int from, int to) => _ordinaryBetween.Value[(from, to)];
+    public IEnumerable<InfluenceEdge> OrdinaryBetween(int from, int to) => _ordinaryBetween.Value[(from, to)];
 
     /// <summary>Holds of a meeting on those outside it whom it chooses or can remove.</summary>
-    internal IEnumerable<InfluenceEdge> JudgedBy(OrganId meeting) => _judged.Value[Graph.WhoMeets(meeting)];
+    public IEnumerable<InfluenceEdge> JudgedBy(OrganId meeting) => _judged.Value[Graph.WhoMeets(meeting)];
 
     /// <summary>Everybody whom an organ chooses, by itself or through others.</summary>
-    internal AppointedBodies AppointeesOf(OrganId organ) =>
+    public AppointedBodies AppointeesOf(OrganId organ) =>
         _appointees.TryGetValue(organ, out var known) ? known : _appointees[organ] = new AppointedBodies(this, organ);
 
     /// <summary>Organs that an organ has a part in choosing, sits in, or heads.</summary>
-    internal IEnumerable<OrganId> DependentOn(OrganId organ) => _dependent.Value[organ];
+    public IEnumerable<OrganId> DependentOn(OrganId organ) => _dependent.Value[organ];
 
     private IEnumerable<InfluenceEdge> Judging() =>
         Ordinary
@@ -261,23 +260,23 @@ public sealed class LintContext
         );
 
     /// <summary>True if somebody belongs to a body or heads it, or was chosen by it or by those it chose.</summary>
-    internal bool IsUnder(OrganId organ, OrganId master) => Graph[organ] == Graph[master] || AppointeesOf(master).Include(organ);
+    public bool IsUnder(OrganId organ, OrganId master) => Graph[organ] == Graph[master] || AppointeesOf(master).Include(organ);
 
     /// <summary>Those through whom an organ chooses another, at the head of a sentence: "Through Board and Committee, "; empty if it chooses directly.</summary>
-    internal string Through(IEnumerable<OrganId> between) =>
+    public string Through(IEnumerable<OrganId> between) =>
         between.Select(Name).ToList() is { Count: > 0 } names ? $"Through {And(names)}, " : "";
 
     /// <summary>Names in a row: "Board, Committee and Panel".</summary>
-    internal static string And(IReadOnlyList<string> names) => Writing.List(names);
+    public static string And(IReadOnlyList<string> names) => Writing.List(names);
 
     /// <summary>True for a body of ordinary members that does not itself decide who belongs to it.</summary>
-    internal bool IsMembership(OrganId organ) => Charter[organ].Count is not null && Graph.Roots.Contains(Graph[organ]);
+    public bool IsMembership(OrganId organ) => Charter[organ].Count is not null && Graph.Roots.Contains(Graph[organ]);
 
     /// <summary>The holds by which seats are ordinarily filled.</summary>
-    internal ImmutableArray<InfluenceEdge> Ordinary => _ordinary.Value;
+    public ImmutableArray<InfluenceEdge> Ordinary => _ordinary.Value;
 
     /// <summary>Rules that let somebody choose whom to put into vacancies of an organ that is ordinarily filled otherwise.</summary>
-    internal IEnumerable<(string Name, SelectionRule Rule, OrganId Target)> Casual
+    public IEnumerable<(string Name, SelectionRule Rule, OrganId Target)> Casual
     {
         get
         {
@@ -295,7 +294,7 @@ public sealed class LintContext
     }
 
     /// <summary>Bodies of several persons that elect or decide by vote, joint meetings among them, in the order of the charter.</summary>
-    internal IEnumerable<Organ> VotingBodies
+    public IEnumerable<Organ> VotingBodies
     {
         get
         {
@@ -305,13 +304,13 @@ public sealed class LintContext
     }
 
     /// <summary>The sentences by which an organ elects or decides.</summary>
-    internal IEnumerable<(string Name, Clause Clause, Rule Rule)> ActsOf(OrganId organ) => _acting.Value[organ];
+    public IEnumerable<(string Name, Clause Clause, Rule Rule)> ActsOf(OrganId organ) => _acting.Value[organ];
 
     /// <summary>The majorities by which a body elects and decides.</summary>
-    internal IEnumerable<Majority> Decisions(OrganId body) => ActsOf(body).Select(r => r.Rule.By(body).Majority);
+    public IEnumerable<Majority> Decisions(OrganId body) => ActsOf(body).Select(r => r.Rule.By(body).Majority);
 
     /// <summary>Organs whose seats a clause fills, by choice, by lot or by admission.</summary>
-    internal IEnumerable<OrganId> Filled =>
+    public IEnumerable<OrganId> Filled =>
         Rules
             .Select(r => r.Rule)
             .OfType<SelectionRule>()
@@ -320,7 +319,7 @@ public sealed class LintContext
             .Distinct();
 
     /// <summary>Organs whose seats somebody, or the lot, fills with persons.</summary>
-    internal IEnumerable<Organ> FilledOrgans
+    public IEnumerable<Organ> FilledOrgans
     {
         get
         {
@@ -333,7 +332,7 @@ public sealed class LintContext
     /// True if something ends the tenure of an organ's seats by itself: a term, a turn to retire, or the end of the seat in the body that it
     /// heads.
     /// </summary>
-    internal bool HasTerm(Organ organ) =>
+    public bool HasTerm(Organ organ) =>
         organ.Term.Months is not null
         || NormsOn<SingleTermNorm>(organ.Id).Any()
         || organ.Term.Until is not null
@@ -341,7 +340,7 @@ public sealed class LintContext
         || (organ.OfficeOf is { } body && Charter.SeatsOf(body).All(p => HasTerm(Charter[p])));
 
     /// <summary>The most seats one use of a power can add to an organ, as its sentence or the organ caps it; null if nothing does.</summary>
-    internal int? MostAdded(Rule rule, OrganId organ)
+    public int? MostAdded(Rule rule, OrganId organ)
     {
         var room = Charter[organ] is { IsCapped: true } capped ? Math.Max(0, capped.MostSeats - capped.Seats) : (int?)null;
         var atATime = rule.Tails.Select(t => t.Cap).FirstOrDefault(c => c is not null);
@@ -352,7 +351,7 @@ public sealed class LintContext
     /// The most seats of an organ that people with something in common may take: under a cap on it, on a joint meeting that it sits in, or on
     /// each of its parts. All of them where nothing caps.
     /// </summary>
-    internal int MostSharing(OrganId organ)
+    public int MostSharing(OrganId organ)
     {
         var most = SizeOf(organ);
         if (!Norms<SharingNorm>().Any())
@@ -369,7 +368,7 @@ public sealed class LintContext
     }
 
     /// <summary>Who can end a tenure in an organ before its time: by removal or expulsion, from it or from the body it heads.</summary>
-    internal IEnumerable<InfluenceEdge> RemoversOf(Organ organ)
+    public IEnumerable<InfluenceEdge> RemoversOf(Organ organ)
     {
         var of = organ.OfficeOf is { } body
             ? _removing.Value[organ.Id].Concat(Charter.SeatsOf(body).SelectMany(p => _removing.Value[p]))
@@ -378,55 +377,55 @@ public sealed class LintContext
     }
 
     /// <summary>The holds by which others remove from an organ.</summary>
-    internal IEnumerable<InfluenceEdge> RemovalsFrom(OrganId organ) => _removing.Value[organ].Select(e => e.Edge);
+    public IEnumerable<InfluenceEdge> RemovalsFrom(OrganId organ) => _removing.Value[organ].Select(e => e.Edge);
 
     /// <summary>The holds by which others remove from any organ of some nodes, in the order of the document.</summary>
-    internal IEnumerable<InfluenceEdge> RemovalsFromAny(IEnumerable<int> nodes) =>
+    public IEnumerable<InfluenceEdge> RemovalsFromAny(IEnumerable<int> nodes) =>
         nodes.SelectMany(n => _removingAt.Value[n]).OrderBy(e => e.Place).Select(e => e.Edge);
 
     /// <summary>The organs from which an organ can remove.</summary>
-    internal IEnumerable<OrganId> RemovedBy(OrganId organ) => _removed.Value[organ];
+    public IEnumerable<OrganId> RemovedBy(OrganId organ) => _removed.Value[organ];
 
     /// <summary>Loop gains at the means of the priors, with their ranges.</summary>
-    internal LoopGains Gains => _gains.Value;
+    public LoopGains Gains => _gains.Value;
 
     /// <summary>Natural turnover of a seat held at pleasure, per month, where the organ gives none.</summary>
-    internal double UsualTurnover => Mean(new Pace().Turnover);
+    public double UsualTurnover => Mean(new Pace().Turnover);
 
     /// <summary>Mean of the prior in force.</summary>
-    internal double Mean(Parameter parameter) => PriorOf(parameter).Mean;
+    public double Mean(Parameter parameter) => PriorOf(parameter).Mean;
 
     /// <summary>The name of an organ.</summary>
-    internal string Name(OrganId organ) => Charter[organ].Name;
+    public string Name(OrganId organ) => Charter[organ].Name;
 
     /// <summary>The provision of a name.</summary>
     /// <exception cref="KeyNotFoundException">There is none.</exception>
-    internal Provision ProvisionOf(string name) => Graph.Index[name].Provision;
+    public Provision ProvisionOf(string name) => Graph.Index[name].Provision;
 
     /// <summary>The same as it was written, even if a law overrides it.</summary>
-    internal Provision AsWritten(string name) => Conflicts.FirstOrDefault(c => c.Provision == name)?.Written ?? ProvisionOf(name);
+    public Provision AsWritten(string name) => Conflicts.FirstOrDefault(c => c.Provision == name)?.Written ?? ProvisionOf(name);
 
     /// <summary>The provision of a name as evidence: its sentence and place.</summary>
-    internal Evidence Said(string provision)
+    public Evidence Said(string provision)
     {
         var (_, clause, head, _) = Graph.Index[provision];
         return new Evidence(provision, clause.Id, _wording(Graph.Index.NameOf(head)), clause.Span);
     }
 
     /// <summary>Several provisions as evidence, each once.</summary>
-    internal ImmutableArray<Evidence> Said(IEnumerable<string> provisions) => [.. provisions.Distinct().Select(Said)];
+    public ImmutableArray<Evidence> Said(IEnumerable<string> provisions) => [.. provisions.Distinct().Select(Said)];
 
     /// <summary>An organ as evidence of what is missing about it.</summary>
-    internal Evidence Missing(OrganId organ, string what) => new(Name(organ), null, what, Charter[organ].Span);
+    public Evidence Missing(OrganId organ, string what) => new(Name(organ), null, what, Charter[organ].Span);
 
     /// <summary>The fewest seats from which every seat of some nodes that somebody inside can fill can be filled.</summary>
     /// <param name="nodes">The nodes; null for the whole charter.</param>
     /// <param name="struck">Provisions struck.</param>
-    internal CaptureSets CostOf(IReadOnlySet<int>? nodes = null, IReadOnlySet<string>? struck = null) =>
+    public CaptureSets CostOf(IReadOnlySet<int>? nodes = null, IReadOnlySet<string>? struck = null) =>
         CostOf(nodes, struck, decidingOnly: false);
 
     /// <summary>The fewest seats that lead to control of the whole charter. That takes only the votes that decide in each body.</summary>
-    internal CaptureSets CostOfControl(IReadOnlySet<string>? struck = null) => CostOf(nodes: null, struck, decidingOnly: true);
+    public CaptureSets CostOfControl(IReadOnlySet<string>? struck = null) => CostOf(nodes: null, struck, decidingOnly: true);
 
     private CaptureSets CostOf(IReadOnlySet<int>? nodes, IReadOnlySet<string>? struck, bool decidingOnly)
     {
@@ -460,7 +459,7 @@ public sealed class LintContext
         ];
 
     /// <summary>Strongly connected groups of nodes under ordinary selection: those that choose one another, the first in the charter first.</summary>
-    internal IEnumerable<ImmutableSortedSet<int>> Groups()
+    public IEnumerable<ImmutableSortedSet<int>> Groups()
     {
         var chosen = Ordinary.ToLookup(e => e.From, e => e.To);
         return StronglyConnectedGroups

@@ -38,7 +38,7 @@ internal static class SavedAnswersEditor
         var (saved, passages) = (document.Choices.Answers, new PassageIndex(document.Source));
         ImmutableArray<Passage> quoted = [.. question.ClausesToRead.Select(clause => passages.WithId(clause.Id)).OfType<Passage>()];
         var verdict = document.Page.Saved.Versions.ToSave(isThere ? SavedAnswer.Yes : SavedAnswer.No, quoted);
-        return saved with { Verdicts = saved.Verdicts.SetItem(question.Key, verdict with { Asked = question.Asked }) };
+        return saved with { Verdicts = saved.Verdicts.SetItem(question.Key, verdict with { Asked = question.AskedAnswerId }) };
     }
 
     /// <summary>A no to a point that the review does not ask about. Unlike a yes, it needs no sentence. Null if the key names none.</summary>

@@ -64,11 +64,13 @@ public sealed record WeakPoint
     /// <summary>The findings of the linter behind it, the main one first.</summary>
     public ImmutableArray<Finding> Findings { get; init; } = [];
 
-    /// <summary>The chance that it is there.</summary>
+    /// <summary>The chance that it is there, by the built-in reader. A language model gives none, so its points have 1.</summary>
     public double Probability { get; init; } = 1;
 
     /// <summary>What may be wrong, and the one question that would settle it; empty if the review states the point.</summary>
     public string Question { get; init; } = "";
+
+    internal bool IsQuestion => Question.Length > 0;
 
     /// <summary>The one question to which a no would refute it; empty if it is certain.</summary>
     public string Check { get; init; } = "";
@@ -113,7 +115,7 @@ public sealed record WeakPoint
     internal ImmutableArray<string> TurnsOn { get; init; } = [];
 
     /// <summary>The one of them that the question asks about; null if it asks about the weak point itself.</summary>
-    internal string? Asked { get; init; }
+    internal string? AskedAnswerId { get; init; }
 
     /// <summary>What follows the story and the clauses in a report, each paragraph with its label.</summary>
     internal IEnumerable<(string Label, string Text)> Details =>

@@ -22,11 +22,8 @@ internal static class ReviewWriter
             .. all.Where(one => one.Point.IsWeakPoint || one.Point.IsQuestion).Select(one => one.Write()),
             .. SlipWriter.Of(rules.Slips.Where(isWanted)),
         ];
-        ImmutableArray<WeakPoint> points =
-        [
-            .. written.Where(point => point.Question.Length == 0).OrderByDescending(point => point.Severity),
-        ];
-        ImmutableArray<WeakPoint> questions = [.. written.Where(point => point.Question.Length > 0)];
+        ImmutableArray<WeakPoint> points = [.. written.Where(point => !point.IsQuestion).OrderByDescending(point => point.Severity)];
+        ImmutableArray<WeakPoint> questions = [.. written.Where(point => point.IsQuestion)];
         var common = all.FindAll(one => one.Point is { IsCommon: true, IsQuestion: false });
         var gaps = common.Select(one => one.AsRemark());
         var modelPoints = rules

@@ -29,7 +29,7 @@ internal abstract class StreamingClient(ModelServerConnection server, string mod
         var body = await Prepare(string.Concat(all.Select(message => message.Text)), cancellationToken);
         body["model"] = model;
         body[ModelServerConnection.Stream] = true;
-        body["messages"] = new JsonArray([.. all.Select(one => new JsonObject { ["role"] = one.Role.Value, ["content"] = one.Text })]);
+        body["messages"] = JsonArrays.Of(all, one => new JsonObject { ["role"] = one.Role.Value, ["content"] = one.Text });
         var hasJson = false;
         await foreach (var line in server.Lines(ChatPath, body, cancellationToken))
         {

@@ -16,7 +16,7 @@ public abstract record Tail : Provision
     public virtual bool SettlesSilence => false;
 
     /// <summary>The decision as this tail shapes it: its majority, its secrecy.</summary>
-    public virtual Decision Shape(Decision decision) => decision;
+    internal Decision Shape(Decision decision) => Effect<VoteShape>()?.Apply(decision) ?? decision;
 
     /// <summary>The holds that it adds to those of its rule.</summary>
     internal IEnumerable<Influence> InfluencesOn(Rule head) => EffectsOn(head).OfType<Influence>();

@@ -49,7 +49,7 @@ internal static class ScenarioSchema
         switch (node)
         {
             case JsonArray list:
-                return new JsonArray([.. list.Select(n => Shortened(n, counts, definitions, named))]);
+                return JsonArrays.Of(list, n => Shortened(n, counts, definitions, named));
             case JsonObject schema:
                 var body = Body(schema);
                 if (counts.GetValueOrDefault(body) < 2)
@@ -119,7 +119,7 @@ internal static class ScenarioSchema
             },
             NamedEntriesShape names => Names(names, lexicon),
             FieldsShape fields => Fields(fields, lexicon),
-            EitherShape either => new JsonObject { ["anyOf"] = new JsonArray([.. either.Shapes.Select(s => Of(s, lexicon))]) },
+            EitherShape either => new JsonObject { ["anyOf"] = JsonArrays.Of(either.Shapes, s => Of(s, lexicon)) },
             _ => throw new NotSupportedException($"There is no schema of a {shape.GetType().Name}."),
         };
         schema["description"] = shape.Meaning;

@@ -79,7 +79,7 @@ internal static class RemedySearch
         ImmutableArray<Candidate> candidates =
         [
             .. charter
-                .Readable(RemedyProposer.All.SelectMany(r => r.For(draft)).Distinct())
+                .Readable(RemedyProposer.All.SelectMany(r => r.ChangesToTry(draft)).Distinct())
                 .Where(c => !charter.MakesControlEasier(c.Change))
                 .Take(charter.TrialsAllowed + 1),
         ];

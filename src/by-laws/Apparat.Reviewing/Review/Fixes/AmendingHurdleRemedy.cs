@@ -5,7 +5,7 @@ namespace Apparat.Reviewing;
 /// <summary>Has an amendment or a dissolution carried twice, or confirmed by members.</summary>
 internal sealed class AmendingHurdleRemedy : RemedyProposer
 {
-    public override IEnumerable<string> For(RemedyContext draft) =>
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft) =>
         draft
             .Charter.Rules.Where(s => s.Rule is Amends && s.Clause.DefaultOf is null)
             .SelectMany(s =>
@@ -16,7 +16,7 @@ internal sealed class AmendingHurdleRemedy : RemedyProposer
                     .SelectMany(t => draft.WithTail(s.Name, s.Rule, t))
             );
 
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "CAP015" when point.Rules.Members is null || point.Rules.AreMembers(point.Body) => point.With(

@@ -3,7 +3,7 @@ namespace Apparat.Reviewing;
 /// <summary>Makes a clause say what binding law says.</summary>
 internal sealed class AsTheLawRemedy : RemedyProposer
 {
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "LAW001" => AsTheLaw(point, point.Rules.Rule(point.Provisions[1])),

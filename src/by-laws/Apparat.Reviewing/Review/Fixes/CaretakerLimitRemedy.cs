@@ -5,7 +5,7 @@ namespace Apparat.Reviewing;
 /// <summary>Lets those who fill vacancies put in a minority at a time, or only until those meet who elect.</summary>
 internal sealed class CaretakerLimitRemedy : RemedyProposer
 {
-    public override IEnumerable<string> For(RemedyContext draft)
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft)
     {
         foreach (var (name, _, rule) in draft.Sentences.Where(s => s.Rule is SelectionRule))
         {
@@ -35,7 +35,7 @@ internal sealed class CaretakerLimitRemedy : RemedyProposer
         }
     }
 
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "CAP006" => UntilNextMeeting(

@@ -12,7 +12,7 @@ internal sealed class HigherThresholdRemedy : RemedyProposer
         new(Threshold.Kind.Majority, Threshold.Of.OfAllMembers),
     ];
 
-    public override IEnumerable<string> For(RemedyContext draft) =>
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft) =>
         from s in draft.Sentences
         let actor = s.Rule is SelectionRule e ? e.Electors : (s.Rule as Power)?.Holder
         where actor is not null
@@ -25,7 +25,7 @@ internal sealed class HigherThresholdRemedy : RemedyProposer
         from change in draft.WithTail(s.Name, s.Rule, step)
         select change;
 
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "CAP001"

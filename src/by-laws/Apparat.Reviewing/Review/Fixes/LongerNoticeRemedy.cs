@@ -7,7 +7,7 @@ internal sealed class LongerNoticeRemedy : RemedyProposer
 {
     private const int Days = 14;
 
-    public override IEnumerable<string> For(RemedyContext draft)
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft)
     {
         var closes = draft.Charter.Norms<NominationNorm>().Select(n => n.Norm.DaysBefore ?? 0).DefaultIfEmpty(0).Max();
         return closes == 0 ? [] : draft.Sentences.SelectMany(s => draft.WithTail(s.Name, s.Rule, new Notice(closes + Days)));

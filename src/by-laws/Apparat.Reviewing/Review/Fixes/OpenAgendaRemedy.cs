@@ -5,7 +5,7 @@ namespace Apparat.Reviewing;
 /// <summary>Lets a body add to its own agenda.</summary>
 internal sealed class OpenAgendaRemedy : RemedyProposer
 {
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "INF003" => new(

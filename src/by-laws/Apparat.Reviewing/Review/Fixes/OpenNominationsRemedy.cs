@@ -7,7 +7,7 @@ internal sealed class OpenNominationsRemedy : RemedyProposer
 {
     private const int Together = 25;
 
-    public override IEnumerable<string> For(RemedyContext draft)
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft)
     {
         foreach (var (name, _, rule) in draft.Sentences.Where(s => s.Rule is SelectionRule && s.Rule.TailOf<Slate>() is not null))
         {
@@ -26,7 +26,7 @@ internal sealed class OpenNominationsRemedy : RemedyProposer
         }
     }
 
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "CAP002" when point.Rules.Powers(point.Finding, Hold.List).FirstOrDefault(list => IsOnlyLink(point, list)) is { } slate =>

@@ -9,7 +9,7 @@ internal sealed class OtherJudgesRemedy : RemedyProposer
     public const string Stay =
         "Despite any other clause, the member keeps any right to vote, except on their own appeal, until the 30 days have passed without an appeal or the appeal is decided. In all else the decision takes effect at once.";
 
-    public override IEnumerable<string> For(RemedyContext draft) =>
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft) =>
         from s in draft.Sentences
         where s.Rule is HearsAppeals
         let appeal = (HearsAppeals)s.Rule
@@ -20,7 +20,7 @@ internal sealed class OtherJudgesRemedy : RemedyProposer
         )
         select draft.Redraft(s.Name, appeal with { Body = judge });
 
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "CAP003" => AppealOfExpelled(
@@ -46,7 +46,7 @@ internal sealed class OtherJudgesRemedy : RemedyProposer
         new(
             "An applicant who is refused membership may appeal in writing within 30 days of being told. "
                 + $"The next meeting of {point.Rules.The(admission.Members)} shall decide the appeal, and may admit the applicant by a majority of the votes cast. "
-                + "Despite any other clause, no new member may vote until 90 days after admission.",
+                + $"Despite any other clause, no new member may vote until {Safeguard.DaysOfWaiting} days after admission.",
             (null, new WaitingPeriod(admission.Members, WaitingPeriodRemedy.Wait)),
             (null, new HearsAppeals(admission.Members, admission.By))
         );

@@ -5,7 +5,7 @@ namespace Apparat.Reviewing;
 /// <summary>Has the votes counted by somebody whom those voted on neither are nor choose.</summary>
 internal sealed class OtherTellersRemedy : RemedyProposer
 {
-    public override IEnumerable<string> For(RemedyContext draft) =>
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft) =>
         from s in draft.Sentences
         where s.Rule is CountsTheVotes
         let count = (CountsTheVotes)s.Rule
@@ -20,7 +20,7 @@ internal sealed class OtherTellersRemedy : RemedyProposer
         )
         select draft.Redraft(s.Name, new CountsTheVotes(teller, count.Target));
 
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "BAL002" => new(

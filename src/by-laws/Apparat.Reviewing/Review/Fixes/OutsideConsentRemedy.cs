@@ -7,7 +7,7 @@ internal sealed class OutsideConsentRemedy : RemedyProposer
 {
     private const int Days = 60;
 
-    public override IEnumerable<string> For(RemedyContext draft) =>
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft) =>
         from s in draft.Sentences
         where s.Rule is SelectionRule && s.Rule.TailOf<Consent>() is null && RemedyContext.Takes(s.Rule, typeof(Consent))
         from members in draft.Outside
@@ -21,7 +21,7 @@ internal sealed class OutsideConsentRemedy : RemedyProposer
             }
         );
 
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "CAP007" when point.Rules.Members is { } members => point.With(

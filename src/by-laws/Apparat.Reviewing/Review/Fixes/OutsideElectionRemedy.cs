@@ -5,7 +5,7 @@ namespace Apparat.Reviewing;
 /// <summary>Lets a body of members outside fill seats that were filled from inside.</summary>
 internal sealed class OutsideElectionRemedy : RemedyProposer
 {
-    public override IEnumerable<string> For(RemedyContext draft) =>
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft) =>
         from s in draft.Sentences
         where s.Rule is SelectionRule { OnlyVacancies: false, ByVirtueOf: null }
         from members in draft.Outside
@@ -13,7 +13,7 @@ internal sealed class OutsideElectionRemedy : RemedyProposer
         where selection.Electors != members
         select draft.Redraft(s.Name, new Elects(members, selection.Fills) { Tails = [new Threshold(Threshold.Kind.Majority)] });
 
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "CAP001" when point.Rules.Members is { } members => new(

@@ -7,7 +7,7 @@ internal sealed class QuorumRemedy : RemedyProposer
 {
     private const int Handful = 3;
 
-    public override IEnumerable<string> For(RemedyContext draft)
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft)
     {
         foreach (var body in draft.About)
         {
@@ -25,7 +25,7 @@ internal sealed class QuorumRemedy : RemedyProposer
         }
     }
 
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "GAP004" => Raised(point, replaces: null),

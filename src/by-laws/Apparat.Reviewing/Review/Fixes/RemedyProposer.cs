@@ -17,12 +17,12 @@ internal abstract partial class RemedyProposer
         if (point.Provisions.IsEmpty || point.Kind == FallbackStory.Kind || new PointWording(rules, point).AvoidsUsualFix)
             return null;
         var context = new FixContext(rules, point);
-        return All.Select(kind => kind.Usual(context)).FirstOrDefault(fix => fix is not null);
+        return All.Select(kind => kind.UsualMotion(context)).FirstOrDefault(fix => fix is not null);
     }
 
     /// <summary>The motion of this kind against a weak point; null unless it is the usual one. At most one kind answers.</summary>
-    public virtual ProposedFix? Usual(FixContext point) => null;
+    public virtual ProposedFix? UsualMotion(FixContext point) => null;
 
     /// <summary>Changes of this kind for <c>amend</c> to try against a finding, as <c>--with</c> takes them.</summary>
-    public virtual IEnumerable<string> For(RemedyContext draft) => [];
+    public virtual IEnumerable<string> ChangesToTry(RemedyContext draft) => [];
 }

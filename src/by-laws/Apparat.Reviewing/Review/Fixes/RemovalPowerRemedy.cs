@@ -5,7 +5,7 @@ namespace Apparat.Reviewing;
 /// <summary>Lets those who choose an organ, members or another body that votes remove its holders by two thirds.</summary>
 internal sealed class RemovalPowerRemedy : RemedyProposer
 {
-    public override IEnumerable<string> For(RemedyContext draft) =>
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft) =>
         from organ in draft.About
         where draft.Charter.Charter[organ].Count is null
         from remover in draft
@@ -21,7 +21,7 @@ internal sealed class RemovalPowerRemedy : RemedyProposer
                 .Any(e => e.Hold == Hold.Remove && e.Held == organ && e.Holder == remover)
         select draft.Insert(new Dismisses(remover, [organ]) { Tails = [new Threshold(Threshold.Kind.TwoThirds)] });
 
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "CAP017" => RemovalByVoters(point),

@@ -7,7 +7,7 @@ internal sealed class RequisitionRemedy : RemedyProposer
 {
     private const int Days = 30;
 
-    public override IEnumerable<string> For(RemedyContext draft)
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft)
     {
         foreach (var members in draft.Members)
         {
@@ -21,7 +21,7 @@ internal sealed class RequisitionRemedy : RemedyProposer
         }
     }
 
-    public override ProposedFix? Usual(FixContext point) =>
+    public override ProposedFix? UsualMotion(FixContext point) =>
         point.LintRule switch
         {
             "MTG005" => Requisition(point, replaces: null),

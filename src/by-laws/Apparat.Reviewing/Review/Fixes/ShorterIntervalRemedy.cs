@@ -7,7 +7,7 @@ internal sealed class ShorterIntervalRemedy : RemedyProposer
 {
     private const int Months = 15;
 
-    public override IEnumerable<string> For(RemedyContext draft) =>
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft) =>
         draft
             .Sentences.Where(s => s.Rule is Convenes)
             .SelectMany(s => draft.WithTail(s.Name, s.Rule, new AtMostApart(new Period(Months, TimeUnit.Months))));

@@ -3,7 +3,7 @@ namespace Apparat.Reviewing;
 /// <summary>Strikes a sentence, or one tail of it. An appeal or an election by the members is never struck: without it nobody is safer.</summary>
 internal sealed class StrikeOutRemedy : RemedyProposer
 {
-    public override IEnumerable<string> For(RemedyContext draft) =>
+    public override IEnumerable<string> ChangesToTry(RemedyContext draft) =>
         draft
             .Sentences.Where(s => !s.Rule.Norms.OfType<AppealNorm>().Any())
             .SelectMany(s =>

@@ -78,10 +78,10 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
             MayBeShown = !point.IsCommon && IsLikelyEnough && IsBorneOut && !IsFilledByRulesOfOrder,
             Gravity = Gravity,
         };
-        return point.IsQuestion ? Asked(written) : Stated(written);
+        return point.IsQuestion ? AsQuestion(written) : AsStatement(written);
     }
 
-    private WeakPoint Stated(WeakPoint written) =>
+    private WeakPoint AsStatement(WeakPoint written) =>
         written with
         {
             Safeguards = point.Kind.Lacks is null && !rules.AreMembers(point.Body) ? rules.Checks(point.Body) : [],
@@ -90,7 +90,7 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
                 RemedyProposer.UsualFor(rules, point) is null && !rules.TestedFix.IsOfChain(rules.TestedFix.For(point.Rule, point.Clauses)),
         };
 
-    private WeakPoint Asked(WeakPoint written)
+    private WeakPoint AsQuestion(WeakPoint written)
     {
         var text = point.IsCommon
             ? $"Is it true that {_words.Title}?"
@@ -107,7 +107,7 @@ internal sealed class PointWriter(ReviewContext rules, Point point)
                 .. written.Findings.Select(finding => finding with { Severity = point.Severity, IsQuestion = true, ReviewSentence = text }),
             ],
             TurnsOn = answers.Contains(null) ? [] : [.. answers.OfType<string>().Distinct()],
-            Asked = point is { IsCommon: false, Rows: [{ Trust: Trust.Sure }, ..] } ? answers[0] : null,
+            AskedAnswerId = point is { IsCommon: false, Rows: [{ Trust: Trust.Sure }, ..] } ? answers[0] : null,
         };
     }
 

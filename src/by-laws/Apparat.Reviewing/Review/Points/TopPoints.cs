@@ -21,7 +21,7 @@ internal static class TopPoints
     }
 
     /// <summary>Whether it follows from the rules as they were read, or the opening has said it.</summary>
-    public static bool IsStated(WeakPoint point) => point.Question.Length == 0 || point.IsInOpening;
+    public static bool IsStated(WeakPoint point) => !point.IsQuestion || point.IsInOpening;
 
     public static double GravityOf(Severity severity, double ofKind = UsualGravity) =>
         severity switch

@@ -28,7 +28,7 @@ public static class JsonRenderer
                 {
                     ["id"] = s.Id,
                     ["heading"] = s.Heading,
-                    ["blocks"] = new JsonArray([.. s.Blocks.Select(Block)]),
+                    ["blocks"] = JsonArrays.Of(s.Blocks, Block),
                 }),
             ]),
             ["colophon"] = JsonArrays.Of(report.Colophon),
@@ -65,7 +65,7 @@ public static class JsonRenderer
             {
                 ["kind"] = "folded",
                 ["summary"] = f.Summary,
-                ["blocks"] = new JsonArray([.. f.Blocks.Select(Block)]),
+                ["blocks"] = JsonArrays.Of(f.Blocks, Block),
             },
             Table t => OfTable(t, "table"),
             Chart c => OfChart(c),
@@ -79,7 +79,7 @@ public static class JsonRenderer
             ["caption"] = table.Caption,
             ["columns"] = JsonArrays.Of(table.Columns.Select(c => c.Heading)),
             ["rows"] = new JsonArray([
-                .. table.Rows.Select(r => new JsonArray([.. r.Select(c => c.Value is { } v ? Of(v) : JsonValue.Create(c.Text))])),
+                .. table.Rows.Select(r => JsonArrays.Of(r, c => c.Value is { } v ? Of(v) : JsonValue.Create(c.Text))),
             ]),
         };
 

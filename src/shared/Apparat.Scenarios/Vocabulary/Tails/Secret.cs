@@ -7,7 +7,5 @@ internal sealed record Secret : Tail
 {
     public override ImmutableArray<Reference> References => [new("an open vote"), new("an open vote by roll call")];
 
-    public override Decision Shape(Decision decision) => decision with { Open = false };
-
-    public override IEnumerable<IEffect> EffectsOn(Rule? head) => [new VoteShape(Shape)];
+    public override IEnumerable<IEffect> EffectsOn(Rule? head) => [new VoteShape(vote => vote with { Open = false })];
 }

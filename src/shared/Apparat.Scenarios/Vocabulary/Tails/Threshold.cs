@@ -78,9 +78,7 @@ internal sealed record Threshold(
 
     public override ImmutableArray<Reference> References => [new("a simple majority of those voting"), new("a plurality")];
 
-    public override Decision Shape(Decision decision) => decision with { Majority = Asked };
-
-    public override IEnumerable<IEffect> EffectsOn(Rule? head) => [new VoteShape(Shape)];
+    public override IEnumerable<IEffect> EffectsOn(Rule? head) => [new VoteShape(vote => vote with { Majority = Asked })];
 
     /// <summary>The majority that wins an election; null if most votes do.</summary>
     internal Majority? ToWin => Majority == Kind.Plurality && Least is null ? null : Asked;

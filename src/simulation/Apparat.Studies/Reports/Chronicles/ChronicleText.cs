@@ -80,12 +80,12 @@ public static class ChronicleText
                     ["person"] = trace.Scenario[s.Person].Name,
                 }),
             ]),
-            ["entries"] = new JsonArray([.. chronicle.Entries.Select(e => (JsonNode)Entry(e))]),
+            ["entries"] = JsonArrays.Of(chronicle.Entries, e => (JsonNode)Entry(e)),
             ["outcomes"] = new JsonArray([
                 .. chronicle.Outcomes.Select(o => new JsonObject
                 {
                     ["outcome"] = o.Outcome,
-                    ["people"] = new JsonArray([.. o.People.Select(p => (JsonNode)JsonValue.Create(p))]),
+                    ["people"] = JsonArrays.Of(o.People, p => (JsonNode)JsonValue.Create(p)),
                 }),
             ]),
             ["deeds"] = new JsonArray([

@@ -14,7 +14,7 @@ internal static class ForecastJson
         {
             ["scenario"] = name,
             ["runs"] = answer.Runs,
-            ["forecasts"] = new JsonArray([.. answer.Predictions.Select(Of)]),
+            ["forecasts"] = JsonArrays.Of(answer.Predictions, Of),
             ["scores"] = new JsonArray([
                 .. answer.Scores.Select(g => new JsonObject
                 {

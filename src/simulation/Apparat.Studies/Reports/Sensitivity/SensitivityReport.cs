@@ -49,7 +49,7 @@ internal static class SensitivityReport
                 }),
             ]),
             ["unexplained"] = indices.Unexplained,
-            ["dependent"] = new JsonArray([.. indices.Dependent.Select(p => Names(p.One, p.Other))]),
+            ["dependent"] = JsonArrays.Of(indices.Dependent, p => Names(p.One, p.Other)),
             ["left_out"] = new JsonArray([.. answer.LeftOut]),
         };
 
