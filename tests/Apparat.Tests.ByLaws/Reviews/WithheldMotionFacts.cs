@@ -18,6 +18,19 @@ public sealed class WithheldMotionFacts
         Assert.Contains("clause 3 of the By-Laws", point.WhyNoMotion, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_majority_that_decides_in_writing_gets_the_words_for_a_redraft()
+    {
+        var unread = KiteClub.Open($"{KiteClub.Text}\n13. The Committee may act without a meeting if a majority of it agrees in writing.");
+        var rulebook = $"{KiteClub.Lines}\nDECISION written = act without a meeting\nby: board [13]\nvote: majority of members [13]";
+
+        var review = unread.WithReply(KiteClub.ReplyTo(unread.Request, rulebook)).ReviewWithMotions(TestContext.Current.CancellationToken);
+
+        var point = Point(review, "MTG008:Committee");
+        Assert.Null(point.Motion);
+        Assert.Contains("without a meeting only if all its members agree", point.WhyNoMotion, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(
         AnnualMeeting + "|Article IV. Amendments|This constitution may be amended by two-thirds of the votes cast in a referendum.",

@@ -6,9 +6,9 @@ namespace Apparat.Reviewing;
 // Raising the majority that a clause asks for.
 internal sealed partial class Redrafter
 {
-    private bool TryRaiseVote(string provision, Rule rule, List<CitedSentence> own)
+    private bool TryRaiseVote(string provision, Rule rule, OrganId body, List<CitedSentence> own)
     {
-        var (old, body) = (rules.Rule(provision), rule.Decider!.Value);
+        var old = rules.Rule(provision);
         var (before, after) = (old.By(body).Majority, rule.By(body).Majority);
         if (rule is SelectionRule && !Clears(rule, own))
             return false;

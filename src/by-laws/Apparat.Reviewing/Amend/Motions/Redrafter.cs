@@ -215,7 +215,7 @@ internal sealed partial class Redrafter(
             (Requisitions before, Requisitions after) => TryReplaceNumber(own, before.Who, after.Who),
             _ when old.GetType() != rule.GetType() || old.Decider != rule.Decider || rule is AdjournedQuorum => LowersNoMajority(rule, own)
                 && TryRewriteSentence(provision, own, WithSavings(_words, [rule], own)),
-            _ when IsNew<Threshold>() => TryRaiseVote(provision, rule, own),
+            _ when IsNew<Threshold>() => rule.Decider is { } body && TryRaiseVote(provision, rule, body, own),
             _ when IsNew<Until>() => TryLimitTerm(own),
             _ => TryRestrict(own),
         };
