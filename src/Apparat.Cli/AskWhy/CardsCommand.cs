@@ -46,6 +46,7 @@ internal sealed class CardsCommand(Terminal terminal)
             "FILE",
             "Instead of a page, save the results that the web site is built with, as explain --save does."
         );
+        var save = SharedOptions.Flag("--save", "Save the results next to the scenario, so that nobody waits for them again.");
         var force = SharedOptions.Force();
         var full = SharedOptions.Flag("--full", "Also print the exact terms of each comparison.");
         var fresh = SharedOptions.Fresh();
@@ -61,6 +62,7 @@ internal sealed class CardsCommand(Terminal terminal)
             seed,
             threads,
             fresh,
+            save,
             table,
             output,
             html,
@@ -91,7 +93,13 @@ internal sealed class CardsCommand(Terminal terminal)
                             parse.GetValue(force),
                             unnamed
                         );
-                if (parse.GetValue(output) is { } kept)
+                if (parse.GetValue(save) && (two is not null || parse.GetValue(table) is not null || site is not null))
+                    throw new UsageException("--save simulates every card. Leave out --compare, --table and --for-site.");
+                string[] tables =
+                [
+                    .. new[] { parse.GetValue(output), parse.GetValue(save) ? SavedCards.PathOf(studied) : null }.OfType<string>(),
+                ];
+                foreach (var kept in tables)
                     terminal.Files.EnsureWritable(kept, parse.GetValue(force));
                 var runner = StudyOptions.Storing(terminal, new LocalRunner(parse.GetValue(threads)), parse.GetValue(fresh));
                 var lesson = page is null ? new([]) : ForTheLesson(parse.GetValue(file)!, cards);
@@ -100,6 +108,7 @@ internal sealed class CardsCommand(Terminal terminal)
                 var watch = Stopwatch.StartNew();
                 CardTable answer;
                 string made;
+                var isSaved = false;
                 if (parse.GetValue(table) is { } there)
                 {
                     var text = await File.ReadAllTextAsync(there, cancel);
@@ -114,20 +123,30 @@ internal sealed class CardsCommand(Terminal terminal)
                         : two is var (a, b) && page is null ? CardStudy.Two(cards.Length, a, b)
                         : CardStudy.OneByOne(cards.Length);
                     using var teller = RunProgressDisplay.Of(terminal, parse.GetValue(progress));
-                    answer = await Cards.Play(
-                        scenario,
-                        settings,
-                        page is not null,
-                        parse.GetValue(seed),
-                        parse.GetValue(runs),
-                        Others(parse.GetValue(runs)),
-                        runner,
-                        teller,
-                        cancel
-                    );
+                    var saved =
+                        parse.GetValue(fresh) || parse.GetValue(save)
+                            ? null
+                            : await SavedCards.Find(studied, scenario, terminal.Say, cancel);
+                    isSaved =
+                        saved is { IsComplete: true }
+                        && (saved.Seed, saved.Runs) == (parse.GetValue(seed), parse.GetValue(runs))
+                        && settings.All(on => saved[on] is not null);
+                    answer = isSaved
+                        ? saved!
+                        : await Cards.Play(
+                            scenario,
+                            settings,
+                            page is not null,
+                            parse.GetValue(seed),
+                            parse.GetValue(runs),
+                            Others(parse.GetValue(runs)),
+                            runner,
+                            teller,
+                            cancel
+                        );
                     made = CommandOf(
                         parse.GetValue(file)!,
-                        parse.GetValue(all),
+                        parse.GetValue(all) || answer.Settings.Length > CardStudy.OneByOne(cards.Length).Length,
                         page is null ? parse.GetValue(compare)! : [],
                         answer.Runs,
                         answer.Seed
@@ -153,12 +172,12 @@ internal sealed class CardsCommand(Terminal terminal)
                             : CardReport.Of(answer, colophon, provisions);
                     terminal.Show(parse.GetValue(full) ? report : ReportShortener.Of(report));
                     if (answer.IsComplete && parse.GetValue(table) is null)
-                        await SayWhatIsNotTheJob(scenario, answer, runner, cancel);
+                        await SayWhatIsNotTheJob(answer, isSaved ? studied : null, runner, cancel);
                     if (scenario.RealSeats is not null && fromTheRecord.ModelLimits is { } limits)
                         terminal.Prose($"\n{limits}\n");
                 }
                 var files = new OutputFiles(terminal, answer.IsComplete);
-                if (parse.GetValue(output) is { } keep)
+                foreach (var keep in tables)
                     files.Write(keep, () => data.ToJsonString(Readable) + "\n", parse.GetValue(force));
                 if (
                     page is not null
@@ -167,9 +186,9 @@ internal sealed class CardsCommand(Terminal terminal)
                 )
                     terminal.Say($"Saved the page with switches, essay plan and lesson: {written}");
                 terminal.Say(
-                    parse.GetValue(table) is { } filled
-                        ? $"{Figures.Count(answer.Histories)} runs, read from {filled}."
-                        : $"{answer.Histories} runs in {watch.Elapsed.TotalSeconds:0.0} s; {runner.Stored} of them were already stored."
+                    parse.GetValue(table) is { } filled ? $"{Figures.Count(answer.Histories)} runs, read from {filled}."
+                    : isSaved ? $"{PrecomputedResults.Origin}\nTo run it again: {made} --fresh"
+                    : $"{answer.Histories} runs in {watch.Elapsed.TotalSeconds:0.0} s; {runner.Stored} of them were already stored."
                 );
                 if (site is not null && answer.IsComplete)
                 {
@@ -192,15 +211,16 @@ internal sealed class CardsCommand(Terminal terminal)
         return command;
     }
 
-    private async Task SayWhatIsNotTheJob(Scenario scenario, CardTable answer, IEnsembleRunner runner, CancellationToken cancel)
+    private async Task SayWhatIsNotTheJob(CardTable answer, string? savedBeside, IEnsembleRunner runner, CancellationToken cancel)
     {
-        var set = new EnsembleSet();
+        var (scenario, set) = (answer.Scenario, new EnsembleSet());
         foreach (var card in scenario.Cards)
         {
             if (JobComparison.Of(scenario, scenario.RealSeats, card.Change) is not { } job)
                 continue;
             var plan = RunOutcomes.Plan(scenario, job.Change, answer.Seed, 0, answer.Runs);
-            var runs = (await SimulationResults.Simulate([plan], set, runner, null, cancel))[plan.WorldName];
+            var runs = savedBeside is null ? null : await SavedCards.RunsOf(savedBeside, plan, cancel);
+            runs ??= (await SimulationResults.Simulate([plan], set, runner, null, cancel))[plan.WorldName];
             cancel.ThrowIfCancellationRequested();
             terminal.Prose($"\nWithout \"{card.Name}\": {job.Beside(scenario, runs)}\n");
         }

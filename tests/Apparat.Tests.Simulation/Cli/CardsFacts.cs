@@ -85,6 +85,34 @@ public sealed class CardsFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task Saved_cards_give_the_same_answer_until_the_scenario_is_edited()
+    {
+        string[] asked = ["cards", Small(), "--runs", Runs, "--html", Path("a.html"), "--force"];
+        var simulated = await Run([.. asked, "--save"]);
+
+        var saved = await Run(asked);
+        var fresh = await Run([.. asked, "--fresh"]);
+        var ofOtherSeed = await Run([.. asked, "--seed", "5"]);
+        File.WriteAllText(asked[1], File.ReadAllText(asked[1]).Replace("names who may", "says who may", StringComparison.Ordinal));
+        var edited = await Run(asked);
+
+        Assert.Equal(simulated.Out, saved.Out);
+        Assert.Contains(PrecomputedResults.Origin, saved.Error, StringComparison.Ordinal);
+        Assert.All([fresh, ofOtherSeed, edited], said =>
+            Assert.DoesNotContain(PrecomputedResults.Origin, said.Error, StringComparison.Ordinal)
+        );
+        Assert.Contains("The saved cards are out of date", edited.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_shipped_cards_are_up_to_date()
+    {
+        var said = await Run("cards", "stalin", "--compare", "The party machine", "Rivals' mistakes");
+
+        Assert.Contains(PrecomputedResults.Origin, said.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_table_of_histories_that_are_not_played_so_any_more_is_refused()
     {
         var small = Small();

@@ -65,7 +65,7 @@ function asScripts(part, files) {
 const scenarios = readdirSync(join(host, "scenarios"), { recursive: true })
   .map((name) => `scenarios/${name.replaceAll("\\", "/")}`)
   // What the page needs of the saved results is in its prepared replies.
-  .filter((name) => statSync(join(host, name)).isFile() && !name.endsWith(".results.json"));
+  .filter((name) => statSync(join(host, name)).isFile() && !/\.(results|cards)\.json$/.test(name));
 const replies = JSON.parse(read(host, "replies.json"));
 const isExplanation = ([{ call }]) => call === "explanation";
 const files = [

@@ -1,0 +1,39 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace Apparat;
+
+/// <summary>The table of cards that lies beside a scenario, so that nobody waits for it. <c>apparat cards --save</c> makes it.</summary>
+internal static class SavedCards
+{
+    public static string PathOf(string name) => Path.ChangeExtension(ScenarioFile.Find(name), ".cards.json");
+
+    /// <summary>Null if there is none, or if it is of other files or another program. The user is told of the second.</summary>
+    public static async Task<CardTable?> Find(string name, Scenario scenario, Action<string> tell, CancellationToken cancel)
+    {
+        if (name == ScenarioFile.StandardInput || !File.Exists(PathOf(name)))
+            return null;
+        var text = await File.ReadAllTextAsync(PathOf(name), cancel);
+        try
+        {
+            if (JsonNode.Parse(text) is JsonObject json && json["scenario_digest"]?.ToString() == scenario.Digest)
+                return await Cards.Read(text, scenario);
+        }
+        catch (Exception e) when (e is JsonException or ResultException)
+        {
+            // A damaged table needs the same repair as an old one.
+        }
+        tell($"The saved cards are out of date, and are not used. To renew them: apparat cards {name} --save --force");
+        return null;
+    }
+
+    /// <summary>The runs of one version, if they are among the saved results of the answer.</summary>
+    public static async Task<RunOutcomes?> RunsOf(string name, EnsemblePlan plan, CancellationToken cancel) =>
+        PrecomputedResults.Read(name) is { } saved
+        && saved.Seed == plan.Seed
+        && saved.Versions.GetValueOrDefault(plan.WorldName) is { } runs
+        && runs.Fates.Length == plan.Numbers.Length
+        && await saved.Holds(plan.Scenario, fit: null, [plan], cancel)
+            ? runs
+            : null;
+}
