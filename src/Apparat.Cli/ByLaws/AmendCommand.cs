@@ -79,21 +79,23 @@ internal sealed class AmendCommand(Terminal terminal)
                     terminal.Say(
                         $"These rules likely have a circle. Apparat offers a worksheet against it once you have checked the clauses: apparat control {file.Document(parse)}"
                     );
-                AmendReport report;
-                using (var teller = new PercentProgressDisplay(terminal))
-                    report = RemedySearch.Report(scenario, id, goal, parse.GetValue(most), progress: teller, cancel: cancel);
+                var printsAnswers = !parse.GetValue(json) && (wantsSearch || byLaws is null);
+                if (!wantsSearch && byLaws is not null)
+                    PrintMotions(byLaws, id, file.Document(parse)!, cancel);
+                var gap = "";
+                var report = RemedySearch.Report(
+                    scenario,
+                    id,
+                    goal,
+                    parse.GetValue(most),
+                    onAnswer: printsAnswers ? Print : null,
+                    cancel: cancel
+                );
                 var answers = report.Answers;
                 if (parse.GetValue(json))
                     terminal.Write(ToJson(scenario, report));
-                else if (!wantsSearch && byLaws is not null)
-                    PrintMotions(byLaws, id, file.Document(parse)!, cancel);
-                else
-                    terminal.Data(
-                        answers.IsEmpty
-                            ? $"{scenario.Name}: lint finds nothing to fix.\n"
-                            : string.Join('\n', answers.Select(answer => ToText(answer, parse.GetValue(most), file.Document(parse))))
-                                + ToText(report.Rest)
-                    );
+                else if (printsAnswers)
+                    terminal.Data(answers.IsEmpty ? $"{scenario.Name}: lint finds nothing to fix.\n" : ToText(report.Rest));
                 if (parse.GetValue(output) is { } written)
                     Write(scenario, answers, parse.GetValue(pick), written, parse.GetValue(force));
                 return Task.FromResult(
@@ -101,6 +103,12 @@ internal sealed class AmendCommand(Terminal terminal)
                     : answers.Any(a => a.Remedies.IsEmpty) ? ExitCode.Findings
                     : ExitCode.Done
                 );
+
+                void Print(AmendAnswer answer)
+                {
+                    terminal.Data(gap + ToText(answer, isNamed: id is not null, file.Document(parse)));
+                    gap = "\n";
+                }
             }
         );
         return command;
@@ -174,11 +182,11 @@ internal sealed class AmendCommand(Terminal terminal)
     }
 
     // A scenario leaves out much of what a document asks of an amendment. Only the steps of a motion quote it all.
-    private string ToText(AmendAnswer answer, int most, string? document)
+    private string ToText(AmendAnswer answer, bool isNamed, string? document)
     {
         var text = new StringBuilder();
         Wrap(text, "", Opening(answer));
-        Wrap(text, "  ", $"{(answer.Finding.Measured.Length > 0 ? $"Now: {answer.Finding.Measured}. " : "")}{Search(answer, most)}");
+        Wrap(text, "  ", $"{(answer.Finding.Measured.Length > 0 ? $"Now: {answer.Finding.Measured}. " : "")}{Search(answer)}");
         for (var i = 0; i < Math.Min(Told, answer.Remedies.Length); i++)
             Append(text, answer, i, withVote: document is null);
         if (answer.Remedies.Length > Told)
@@ -187,6 +195,12 @@ internal sealed class AmendCommand(Terminal terminal)
                 "\n  ",
                 $"There are {answer.Remedies.Length - Told} more of the same size that are not simpler. For all of them: --json"
             );
+        if (answer.IsCutShort)
+        {
+            var longer = isNamed ? "" : $" To search longer, add --finding {answer.Finding.Fingerprint}";
+            var tooMany = answer.Tried == 0 ? "changes" : $"combinations of {answer.Tried + 1} changes";
+            Wrap(text, "\n  ", $"The search was cut short, because there are too many {tooMany} to try them all.{longer}");
+        }
         if (!answer.Remedies.IsEmpty)
         {
             Wrap(
@@ -217,11 +231,10 @@ internal sealed class AmendCommand(Terminal terminal)
         return $"{found} {aim}: {answer.Finding.Message} ({answer.Finding.Rule.Id}).";
     }
 
-    private static string Search(AmendAnswer answer, int most) =>
+    private static string Search(AmendAnswer answer) =>
         answer.Remedies.Length switch
         {
-            0 when answer.Tried < Math.Min(most, answer.Candidates.Length) =>
-                $"The search was cut short, because there are too many {(answer.Tried == 0 ? "changes" : $"combinations of {answer.Tried + 1} changes")} to try them all. None that Apparat tried is enough.",
+            0 when answer.IsCutShort => "None of the changes that Apparat tried is enough.",
             0 =>
                 $"Apparat tried {Writing.Count(answer.Candidates.Length, "change")}{(answer.Tried == 1 ? "" : $", up to {answer.Tried} together")}, and none is enough. To combine more changes, use a larger --most.",
             1 => "This amendment is enough:",
@@ -317,6 +330,7 @@ internal sealed class AmendCommand(Terminal terminal)
             ["goal"] = answer.Goal.Text(answer.Finding),
             ["candidates"] = answer.Candidates.Length,
             ["every_combination_up_to"] = answer.Tried,
+            ["is_cut_short"] = answer.IsCutShort,
             ["amendments"] = JsonArrays.Of(answer.Remedies, r => ToJson(answer, r)),
         };
 

@@ -46,6 +46,21 @@ public sealed class AmendCommandFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
+    public async Task Among_too_many_pairs_the_promising_ones_are_tried_and_the_answer_says_that_others_were_not()
+    {
+        var said = await Run("amend", "governance/icann-nominating-committee");
+
+        var words = string.Join(' ', said.Out.Split((char[])[' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
+        Assert.Contains("2 changes to the rules can fix this weak point", words, StringComparison.Ordinal);
+        Assert.Contains(
+            "too many combinations of 2 changes to try them all. To search longer, add --finding",
+            words,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task A_threshold_of_capture_cost_is_reached_by_changes_that_leave_the_finding()
     {
         var json = (await Run("amend", Write("club.yaml", Club), "--finding", "CAP001", "--cost", "5", "--json")).Json;

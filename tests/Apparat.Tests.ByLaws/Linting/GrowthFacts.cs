@@ -86,7 +86,7 @@ public sealed class GrowthFacts
             Charter("council with boards", Few),
             null,
             new AmendGoal(),
-            progress: new After(stop.Cancel),
+            onAnswer: _ => stop.Cancel(),
             cancel: stop.Token
         );
 
@@ -153,10 +153,5 @@ public sealed class GrowthFacts
         return PeopleFacts.Scenario(
             $"organs:\n{string.Concat(organs.Select(o => $"  {o}\n"))}clauses:\n{string.Concat(clauses.Select((c, i) => $"  {i + 1}: {c}\n"))}"
         );
-    }
-
-    private sealed class After(Action then) : IProgress<double>
-    {
-        public void Report(double value) => then();
     }
 }

@@ -55,12 +55,14 @@ internal sealed record Remedy(
 /// <param name="Remedies">The amendments of the fewest changes that are enough, the cheapest first; empty if none was found.</param>
 /// <param name="Candidates">All single changes that were tried, alone and together.</param>
 /// <param name="Tried">Up to how many changes at once every combination was tried.</param>
+/// <param name="IsCutShort">Whether the budget ran out, so that there may be other amendments.</param>
 internal sealed record AmendAnswer(
     Finding Finding,
     AmendGoal Goal,
     ImmutableArray<Remedy> Remedies,
     ImmutableArray<string> Candidates,
-    int Tried
+    int Tried,
+    bool IsCutShort
 );
 
 /// <summary>The smallest amendments against the findings of a charter.</summary>

@@ -13,9 +13,11 @@ internal static class RemedySearch
 
     private const int MostTrials = 20_000;
     private static readonly ImmutableHashSet<string> Compared = ["loop_gain", "capture_cost"];
+    private static readonly ImmutableHashSet<string> GainOnly = ["loop_gain"];
 
-    // A trial takes as long as the charter is long: so many provisions are read in one search at the most.
-    private const long MostRead = 2_000_000;
+    // A trial takes as long as the charter is long, so a budget counts the holds that all trials against one finding read.
+    private const int UsualBudget = 150_000;
+    private const int BudgetForNamedFinding = 2_000_000;
 
     public static AmendReport Report(
         Scenario scenario,
@@ -23,11 +25,11 @@ internal static class RemedySearch
         AmendGoal goal,
         int most = 2,
         int mostFindings = MostFindings,
-        IProgress<double>? progress = null,
+        Action<AmendAnswer>? onAnswer = null,
         CancellationToken cancel = default
     )
     {
-        var charter = new UnamendedBaseline(scenario, cancel);
+        var charter = new UnamendedBaseline(scenario, finding is null ? UsualBudget : BudgetForNamedFinding, cancel);
         var wanted = charter
             .Result.Findings.Where(f =>
                 finding is null
@@ -43,7 +45,7 @@ internal static class RemedySearch
             foreach (var one in chosen)
             {
                 answers.Add(Against(charter, one, goal, most));
-                progress?.Report((double)answers.Count / chosen.Count);
+                onAnswer?.Invoke(answers[^1]);
             }
         }
         catch (OperationCanceledException) when (answers.Count > 0)
@@ -87,8 +89,11 @@ internal static class RemedySearch
         var preferred = candidates.RemoveAll(c => charter.LeavesControlWithOneSeat(c.Change));
         var answer = Among(preferred, charter, finding, goal, most);
         if (answer.Remedies.IsEmpty && preferred.Length < candidates.Length)
-            answer = Among(candidates, charter, finding, goal, most);
-        return candidates.Length > charter.TrialsAllowed ? answer with { Tried = 0 } : answer;
+        {
+            var lastResort = Among(candidates, charter, finding, goal, most);
+            answer = lastResort with { IsCutShort = answer.IsCutShort || lastResort.IsCutShort };
+        }
+        return candidates.Length > charter.TrialsAllowed ? answer with { Tried = 0, IsCutShort = true } : answer;
     }
 
     private static AmendAnswer Among(
@@ -99,8 +104,10 @@ internal static class RemedySearch
         int most
     )
     {
-        var (found, tried) = Smallest(
-            candidates.Length,
+        int[] inOrder = [.. Enumerable.Range(0, candidates.Length)];
+        var byPromise = new Lazy<int[]>(() => [.. inOrder.OrderBy(i => charter.LeftOf(finding, candidates[i].Change))]);
+        var (found, tried, isCutShort) = SmallestSets.Find(
+            size => size == 1 ? inOrder : byPromise.Value,
             (a, b) => candidates[a].Touches == candidates[b].Touches,
             set =>
             {
@@ -125,7 +132,8 @@ internal static class RemedySearch
                     .Take(MostRemedies),
             ],
             [.. candidates.Select(c => c.Text)],
-            tried
+            tried,
+            isCutShort
         );
     }
 
@@ -141,54 +149,6 @@ internal static class RemedySearch
 
     private static IEnumerable<Finding> Same(IEnumerable<Finding> findings, Finding finding) =>
         findings.Where(f => f.Rule == finding.Rule && f.Organs.Any(finding.Organs.Contains));
-
-    /// <summary>All smallest sets that hold, by size; combinations that clash are left out.</summary>
-    private static (ImmutableArray<ImmutableArray<int>> Sets, int Tried) Smallest(
-        int candidates,
-        Func<int, int, bool> clash,
-        Func<IReadOnlyList<int>, bool> holds,
-        int most,
-        int mostTrials
-    )
-    {
-        var trials = 0;
-        for (var size = 1; size <= most; size++)
-        {
-            var found = ImmutableArray.CreateBuilder<ImmutableArray<int>>();
-            var complete = true;
-            foreach (var set in Sets(candidates, size, 0, [], clash))
-            {
-                if (++trials > mostTrials)
-                {
-                    complete = false;
-                    break;
-                }
-                if (holds(set))
-                    found.Add([.. set]);
-            }
-            if (found.Count > 0 || !complete)
-                return (found.ToImmutable(), complete ? size : size - 1);
-        }
-        return ([], most);
-    }
-
-    private static IEnumerable<List<int>> Sets(int candidates, int size, int from, List<int> chosen, Func<int, int, bool> clash)
-    {
-        if (chosen.Count == size)
-        {
-            yield return chosen;
-            yield break;
-        }
-        for (var i = from; i < candidates; i++)
-        {
-            if (chosen.Exists(c => clash(c, i)))
-                continue;
-            chosen.Add(i);
-            foreach (var set in Sets(candidates, size, i + 1, chosen, clash))
-                yield return set;
-            chosen.RemoveAt(chosen.Count - 1);
-        }
-    }
 
     // Clauses put in are counted from 1 in each amendment, whatever else was tried.
     private static ImmutableArray<string> Numbered(Scenario scenario, IEnumerable<(string Text, Amendment Change)> changes)
@@ -265,7 +225,7 @@ internal static class RemedySearch
     {
         private readonly AmendmentReader _reader;
 
-        public UnamendedBaseline(Scenario scenario, CancellationToken cancel)
+        public UnamendedBaseline(Scenario scenario, int budget, CancellationToken cancel)
         {
             (Scenario, Cancel) = (scenario, cancel);
             Contexts = new LintContextFactory(scenario);
@@ -273,6 +233,7 @@ internal static class RemedySearch
             Context = ContextOf(scenario);
             Result = CharterLinter.Lint(Context);
             Measures = Result.Measures;
+            TrialsAllowed = Math.Min(MostTrials, budget / (1 + Context.Graph.Edges.Length));
             Had = [.. Result.Findings.Select(f => (f.Rule, f.Message))];
         }
 
@@ -291,9 +252,17 @@ internal static class RemedySearch
         // A finding is the same if it says the same, whatever clause it now rests on.
         public HashSet<(LintRule, string)> Had { get; }
 
-        public int TrialsAllowed => (int)Math.Min(MostTrials, MostRead / (1 + Context.Graph.Edges.Length));
+        public int TrialsAllowed { get; }
 
         public LintContext ContextOf(Scenario amended) => Contexts.Of(amended, Cancel);
+
+        /// <summary>How much of a finding remains after one change.</summary>
+        public (int Organs, double LoopGain) LeftOf(Finding finding, Amendment change)
+        {
+            Cancel.ThrowIfCancellationRequested();
+            var left = Same(finding.Rule.Check(Contexts.Sketch(change.Apply(Scenario), GainOnly)), finding).ToList();
+            return (left.Sum(f => f.Organs.Length), left.Sum(f => f.Measures.GetValueOrDefault("loop_gain")));
+        }
 
         public bool MakesControlEasier(Amendment change) => change is Strike strike && SeatsForControlAfter(strike) < Result.Cost.Size;
 
