@@ -15,8 +15,7 @@ const laterParts = {
   pdf: /^UglyToad\.|^Tabula\.|^System\.Security\./,
   formats:
     /^ADRaffy\.|^AngleSharp|^ExcelDataReader|^System\.(Collections\.(NonGeneric|Specialized)|ComponentModel\.(Primitives|TypeConverter)|Data|Net|Linq\.Expressions|Private\.Xml|Text\.Encoding\.CodePages)\./,
-  history:
-    /^ADRaffy\.|^scenarios\/|^Apparat\.(Game|Seats|Simulation|Studies|Site\.Json)\.|^System\.(Console|Threading\.Tasks\.Parallel)\./,
+  history: /^ADRaffy\.|^scenarios\/|^Apparat\.(Game|Seats|Simulation|Studies|Site\.Json)\.|^System\.(Console|Threading\.Tasks\.Parallel)\./,
   explanation: /^explanation\.json$/,
 };
 

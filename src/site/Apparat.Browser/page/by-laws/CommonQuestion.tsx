@@ -1,4 +1,4 @@
-import type { AskForm, Counted, Forum, InquiryKind } from "../engine/calls";
+import type { AskForm, Forum, InquiryKind, NumberRole } from "../engine/calls";
 import { useDraft } from "../shell/draft";
 
 interface Shape {
@@ -29,7 +29,7 @@ const numbers = {
   Against: "Against",
   Abstaining: "Abstaining",
   Signed: "Signatures so far",
-} satisfies Partial<Record<Counted, string>>;
+} satisfies Partial<Record<NumberRole, string>>;
 
 const days = { sent: "Notice given on", meeting: "Day of the meeting" };
 const decided: Shape["matters"] = ["", "amend", "remove", "expel", "dissolve"];
