@@ -431,7 +431,7 @@ public sealed class OfferFacts
     {
         var scenario = SmallParty.With($"P1: {sentence}");
         var rule = scenario.Charter.Clauses.Single(c => c.Id.Text == "P1").Rules.Single();
-        var decision = rule.Tails.Single().Shape(new Decision(SmallWorld.Congress, Majority.Simple, Open: true));
+        var decision = ((VotingTail)rule.Tails.Single()).Shape(new Decision(SmallWorld.Congress, Majority.Simple, Open: true));
         Assert.Equal(needed, decision.Majority.Needed(voting));
         Assert.Equal((MajorityBase.Voting, SmallWorld.Congress, true), (decision.Majority.Base, decision.Body, decision.Open));
     }

@@ -25,4 +25,4 @@ internal sealed record NoticePeriod(int Days) : IEffect;
 internal sealed record MotionConsent(Decision By, int? Days) : IEffect;
 
 /// <summary>Changes how a body votes: its majority, its secrecy.</summary>
-public sealed record VoteShape(Func<Decision, Decision> Apply) : IEffect;
+internal sealed record VoteShape(Func<Decision, Decision> Apply) : IEffect;

@@ -91,7 +91,10 @@ public abstract record Rule : Provision
     {
         var decision = new Decision(body, Majority.Simple, Open: true);
         foreach (var tail in Tails)
-            decision = tail.Shape(decision);
+        {
+            if (tail is VotingTail voting)
+                decision = voting.Shape(decision);
+        }
         return decision;
     }
 

@@ -15,9 +15,6 @@ public abstract record Tail : Provision
     /// <summary>True if it says what a body's silence means.</summary>
     public virtual bool SettlesSilence => false;
 
-    /// <summary>The decision as this tail shapes it: its majority, its secrecy.</summary>
-    internal Decision Shape(Decision decision) => Effect<VoteShape>()?.Apply(decision) ?? decision;
-
     /// <summary>The holds that it adds to those of its rule.</summary>
     internal IEnumerable<Influence> InfluencesOn(Rule head) => EffectsOn(head).OfType<Influence>();
 

@@ -9,7 +9,7 @@ internal sealed record Threshold(
     Threshold.Of Base = Threshold.Of.OfThoseVoting,
     Ratio? Least = null,
     Ratio? Above = null
-) : Tail
+) : VotingTail
 {
     /// <summary>A majority that is reached by its share.</summary>
     public Threshold(Kind Majority, Of Base, Ratio? Least)
@@ -78,7 +78,7 @@ internal sealed record Threshold(
 
     public override ImmutableArray<Reference> References => [new("a simple majority of those voting"), new("a plurality")];
 
-    public override IEnumerable<IEffect> EffectsOn(Rule? head) => [new VoteShape(vote => vote with { Majority = Asked })];
+    public override Decision Shape(Decision decision) => decision with { Majority = Asked };
 
     /// <summary>The majority that wins an election; null if most votes do.</summary>
     internal Majority? ToWin => Majority == Kind.Plurality && Least is null ? null : Asked;
