@@ -32,7 +32,10 @@ internal sealed class SavedPicture(string name, MachineWatcher watcher)
     {
         var main = results.Trials.Main;
         var pair = new ChangeMenu(Machine, main.With.Seed).WithoutPowers() with { Before = main.With, After = main.Without };
-        var counted = results.Versions.Where(version => version.Key == main.With.WorldName || version.Key == main.Without.WorldName);
+        var counted = new[] { main.With.WorldName, main.Without.WorldName }
+            .Where(results.Versions.ContainsKey)
+            .Distinct()
+            .ToDictionary(name => name, name => results.Versions[name]);
         return Markup(watcher.View(pair, results.ToldRun, results.ToldRun > 0, Real(votes), counted));
     }
 
@@ -53,7 +56,8 @@ internal sealed class SavedPicture(string name, MachineWatcher watcher)
             ["run"] = JsonSerializer.SerializeToNode(watcher.Record(version, run), PictureJson.Default.RunRecord),
         };
 
-    private RealEvent[] Real(Recount? votes) => RealEvent.Of(Machine, votes, votes is null ? null : Claims.Kept(name, read: null)?.Record);
+    private RealEvent[] Real(Recount? votes) =>
+        RealEvent.Of(Machine, votes, votes is null ? [] : Claims.VotesOf(Machine.Scenario, LoadedScenario.FilesBeside(name)));
 
     private static Html Markup(WatchView view) => MovingPicture.Saved(JsonSerializer.Serialize(view, CallJson.Default.WatchView));
 }

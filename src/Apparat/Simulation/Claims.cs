@@ -12,6 +12,7 @@ internal sealed class Claims
     public const string AccountsFile = "record/accounts.csv";
 
     private readonly ClaimsResult _read;
+    private readonly Lazy<Ledger> _ledger;
     private readonly Lazy<ClauseFactChecker> _finder;
     private readonly Lazy<ClaimChecker> _asker;
     private readonly Lazy<NumberedRecord> _rows;
@@ -21,7 +22,7 @@ internal sealed class Claims
     {
         var (record, textbook) = asOf is { } day ? (read.Record.AsOf(day), read.Textbook.AsOf(day)) : (read.Record, read.Textbook);
         (Scenario, _read, Record, Added) = (scenario, read, record, added);
-        Ledger = Ledger.Of(record, read.Claims, read.Accounts);
+        _ledger = new(() => Ledger.Of(record, read.Claims, read.Accounts));
         _finder = new(() => new(scenario, record, read.Language, textbook));
         _search = new(() => new(_finder.Value));
         _asker = new(() => new(_finder.Value, read.Language, Ledger, _search));
@@ -38,7 +39,7 @@ internal sealed class Claims
     public ImmutableArray<(string Alias, string Name)> OtherNames => _read.Language.OtherNames;
 
     /// <summary>All claims, judged.</summary>
-    public Ledger Ledger { get; }
+    public Ledger Ledger => _ledger.Value;
 
     /// <summary>The ids of the claims that the reader's own file added.</summary>
     public ImmutableHashSet<string> Added { get; }
@@ -102,6 +103,20 @@ internal sealed class Claims
             return null;
         var open = InputFile.Beside(Path.GetDirectoryName(Path.GetFullPath(ScenarioFile.Find(scenario)))!);
         return LedgerFiles.Any(f => open(f) is not null) ? Load(scenario, read ?? ScenarioFile.Read(scenario)) : null;
+    }
+
+    /// <summary>The counted votes of a case's record, without reading the rest of it.</summary>
+    /// <param name="open">Gives the bytes of a file beside the scenario, or null.</param>
+    /// <exception cref="ScenarioException">Their table has errors.</exception>
+    internal static ImmutableArray<VoteEntry> VotesOf(Scenario scenario, Func<string, byte[]?> open)
+    {
+        var context = new BindingContext(Words.Of(scenario), new(), open);
+        foreach (var source in scenario.Sources)
+            context.Sources[source.Key] = source;
+        var votes = new DatedRecordReader(context, scenario).ReadVotes();
+        return context.Diagnostics.HasErrors
+            ? throw new ScenarioException(new(scenario, [.. context.Diagnostics.All], context.Lines, []))
+            : votes;
     }
 
     /// <summary>Simulates the popular accounts of a case as models: the mechanisms each names as they are, the others at their reference versions.</summary>

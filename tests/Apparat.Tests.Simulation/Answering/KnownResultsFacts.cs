@@ -15,9 +15,8 @@ public sealed class KnownResultsFacts : AtTheConsole
     {
         var scenario = ScenarioFile.Load(Recorded);
 
-        var results = await PrecomputedResults.Read(Recorded)!.For(scenario, null, trials => trials.Saved, default);
+        var results = await UpToDate(Recorded);
 
-        Assert.True(results is not null, $"Renew them: ./apparat explain {Flagship} --save --force");
         var small = ExplanationReport.OfTheRuns(
             await Explain.Run(scenario, 1, new ExplainSizes().For(4)),
             new("", "", Explain.Provisions(scenario))
@@ -26,13 +25,30 @@ public sealed class KnownResultsFacts : AtTheConsole
     }
 
     [Fact]
-    public async Task The_second_case_comes_with_results_that_are_up_to_date_in_every_version()
+    public Task The_second_case_comes_with_results_that_are_up_to_date_in_every_version() => UpToDate("history/cpsu-1953");
+
+    [Fact]
+    public async Task Only_a_file_that_was_changed_is_checked_by_simulating()
     {
-        const string Name = "history/cpsu-1953";
+        var copy = await Saved();
+        var file = JsonNode.Parse(await File.ReadAllTextAsync(PrecomputedResults.PathOf(copy)))!.AsObject();
+        var checksum = (string)file["checksum"]!;
+        file.Remove("checksum");
+        var withoutChecksum = file.ToJsonString();
+        file["first_runs"] = new JsonObject();
+        var withoutFirstRuns = file.ToJsonString();
+        file["checksum"] = checksum;
 
-        var results = await PrecomputedResults.Read(Name)!.For(ScenarioFile.Load(Name), null, trials => trials.Saved, default);
+        Assert.True(await IsUsed(withoutChecksum));
+        Assert.True(await IsUsed(JsonChecksum.AddTo(withoutFirstRuns)));
+        Assert.False(await IsUsed(withoutFirstRuns));
+        Assert.False(await IsUsed(file.ToJsonString()));
 
-        Assert.True(results is not null, $"Renew them: ./apparat explain {Name} --save --force");
+        async Task<bool> IsUsed(string json)
+        {
+            await File.WriteAllTextAsync(PrecomputedResults.PathOf(copy), json);
+            return await PrecomputedResults.Read(copy)!.For(ScenarioFile.Load(copy), null, hasSections: false, default) is not null;
+        }
     }
 
     [Fact]
@@ -41,15 +57,16 @@ public sealed class KnownResultsFacts : AtTheConsole
     {
         var scenario = ScenarioFile.Load("history/cpsu-1953/scenario.yaml");
         var saved = await PrecomputedResults.Make(scenario, null, 1, 2, new("", "", []), new LocalRunner(), null, default);
+        var versions = saved.Versions.ToDictionary();
         foreach (var cause in new AnswerVariants(scenario, null, 1, new()).Causes)
-            saved.Versions.Remove(cause.Plan.WorldName);
+            versions.Remove(cause.Plan.WorldName);
         var causes = new AnswerVariants(scenario, null, 1, new ExplainSizes().For(2), WhatIfTiming.WithoutRealSeats).Causes;
         foreach (
             var (name, runs) in await SimulationResults.Simulate(causes.Select(one => one.Plan), new(), new LocalRunner(), null, default)
         )
-            saved.Versions[name] = runs;
+            versions[name] = runs;
 
-        var results = (await saved.For(scenario, null, default))!;
+        var results = (await (saved with { Versions = SavedOutcomes.Of(versions) }).For(scenario, null, hasSections: true, default))!;
 
         Assert.Null(results.Trials.Unchanged.Change);
         Assert.Equal(scenario.Factors.Length, results.Trials.Causes.Count(cause => results.Has(cause.Plan)));
@@ -124,6 +141,16 @@ public sealed class KnownResultsFacts : AtTheConsole
         var rivals = (await Run("explain", Flagship, "--json")).Json["sections"]!.AsArray().Single(s => (string)s!["id"]! == "rivals")!;
 
         Assert.DoesNotContain("1922-04", rivals.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    private static async Task<SimulationResults> UpToDate(string name)
+    {
+        var (scenario, saved) = (ScenarioFile.Load(name), PrecomputedResults.Read(name)!);
+        var results = await saved.For(scenario, null, hasSections: true, default);
+        var isUpToDate = results is not null && await saved.Repeats(scenario, results.Trials.Saved, default);
+        var isIntact = JsonChecksum.Matches(await File.ReadAllBytesAsync(PrecomputedResults.PathOf(name)));
+        Assert.True(isUpToDate && isIntact, $"Renew them: ./apparat explain {name} --save --force");
+        return results!;
     }
 
     private Task<Said> Explained(string scenario, params string[] options)

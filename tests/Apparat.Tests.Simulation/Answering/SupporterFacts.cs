@@ -118,7 +118,7 @@ public sealed class SupporterFacts : AtTheConsole
     {
         var recorded = Flagship;
         var saved = PrecomputedResults.Read(recorded)!;
-        var trials = (await saved.For(ScenarioFile.Load(recorded), null, default))!.Trials;
+        var trials = (await saved.For(ScenarioFile.Load(recorded), null, hasSections: true, default))!.Trials;
         EnsemblePlan[] curves = [trials.Period.With, trials.Period.Without, trials.Main.Without];
 
         var again = await SimulationResults.Simulate(

@@ -21,7 +21,7 @@ public sealed class OneFigureFacts : AtTheConsole
     [Trait("Speed", "Slow")]
     public async Task How_often_Stalin_wins_and_what_the_job_adds_is_the_same_through_every_door()
     {
-        var saved = (await PrecomputedResults.Read(Party)!.For(Stalin, null, default))!;
+        var saved = (await PrecomputedResults.Read(Party)!.For(Stalin, null, hasSections: true, default))!;
         var (wins, without) = (Percent(saved.Trials.Main.With, Runs), Percent(saved.Trials.Main.Without, Runs));
         var (allWins, allWithout) = (Percent(saved.Trials.Main.With, int.MaxValue), Percent(saved.Trials.Main.Without, int.MaxValue));
         string[] strike = ["--strike", string.Join(", ", OfficePowers.Of(Stalin))];

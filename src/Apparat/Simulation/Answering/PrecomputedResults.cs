@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Apparat.Vocabulary;
 
 namespace Apparat;
 
@@ -15,20 +16,21 @@ internal sealed record PrecomputedResults(
     string Digest,
     ulong Seed,
     int Runs,
-    Dictionary<string, RunOutcomes> Versions,
+    SavedOutcomes Versions,
     Dictionary<string, string> FirstRuns,
     JsonElement Report
 )
 {
     public const string Origin = "The simulation was run earlier, and its results were saved.";
 
-    private Report? _tables;
-
     /// <summary>With a recorded start: the number of the unchanged run that is <see cref="ClosestRun">closest to the record</see>.</summary>
     public int? ClosestRun { get; init; }
 
     /// <summary>One vote of that run, or else of the first; null if it has none to follow back.</summary>
     public VoteStory? Vote { get; init; }
+
+    /// <summary>Whether it is just as Apparat made it. Only other files need to be read whole and checked by simulating.</summary>
+    private bool IsIntact { get; init; }
 
     public static string PathOf(string name) => Path.ChangeExtension(ScenarioFile.Find(name), ".results.json");
 
@@ -59,11 +61,12 @@ internal sealed record PrecomputedResults(
             DigestOf(scenario, fit),
             seed,
             runs,
-            versions,
+            SavedOutcomes.Of(versions),
             plans.ToDictionary(plan => plan.WorldName, plan => set.Rows(First(plan)).Fingerprint.ToString()),
             JsonSerializer.SerializeToElement(ExplanationReport.OfTheRuns(answer, frame), PrecomputedResultsJson.Default.Report)
         )
         {
+            IsIntact = true,
             ClosestRun = closest,
             Vote = FollowedVoteWording.StoryOf(trials.Unchanged, closest ?? 0),
         };
@@ -72,11 +75,17 @@ internal sealed record PrecomputedResults(
     /// <summary>The file as it is, whatever it was made from; null if there is none, or it is damaged.</summary>
     public static PrecomputedResults? Read(string name)
     {
+        if (name == ScenarioFile.StandardInput || !File.Exists(PathOf(name)))
+            return null;
+        var bytes = File.ReadAllBytes(PathOf(name));
         try
         {
-            return name != ScenarioFile.StandardInput && PathOf(name) is var path && File.Exists(path)
-                ? JsonSerializer.Deserialize(File.ReadAllBytes(path), PrecomputedResultsJson.Default.PrecomputedResults)
-                : null;
+            var saved = JsonSerializer.Deserialize(bytes, PrecomputedResultsJson.Default.PrecomputedResults);
+            if (saved is null || JsonChecksum.Matches(bytes))
+                return saved is null ? null : saved with { IsIntact = true };
+            // What is damaged must show now, and not halfway through an answer.
+            _ = saved.Tables(hasSections: true);
+            return saved with { Versions = SavedOutcomes.Of(saved.Versions) };
         }
         catch (JsonException)
         {
@@ -84,48 +93,36 @@ internal sealed record PrecomputedResults(
         }
     }
 
-    /// <summary>
-    /// The results, if they are those of this scenario, fit and program: the first runs with and without the powers are simulated again. Else null.
-    /// </summary>
-    public Task<SimulationResults?> For(Scenario scenario, FitResult? fit, CancellationToken cancel) =>
-        For(scenario, fit, trials => [trials.Period.With, trials.Period.Without], cancel);
-
-    /// <summary>The same with a choice of the versions that are simulated again.</summary>
-    public async Task<SimulationResults?> For(
-        Scenario scenario,
-        FitResult? fit,
-        Func<AnswerVariants, IEnumerable<EnsemblePlan>> probed,
-        CancellationToken cancel
-    )
+    /// <summary>The results, if they are those of this scenario, fit and program; else null.</summary>
+    /// <param name="hasSections">False for an answer that shows no table of the study.</param>
+    public async Task<SimulationResults?> For(Scenario scenario, FitResult? fit, bool hasSections, CancellationToken cancel)
     {
         if (Runs < 1)
             return null;
         var trials = ResultsWithOtherTiming.VariantsOf(this, scenario, fit);
-        return await Holds(scenario, fit, probed(trials), cancel).ConfigureAwait(false) && Tables() is { } report
-            ? new(trials, Versions, report) { ToldRun = ClosestRun ?? 0, SavedVote = Vote }
+        return await Holds(scenario, fit, [trials.Period.With, trials.Period.Without], cancel).ConfigureAwait(false)
+            ? new(trials, Versions, Tables(hasSections)) { ToldRun = ClosestRun ?? 0, SavedVote = Vote }
             : null;
     }
 
-    /// <summary>Reads the report, once; null if it is damaged.</summary>
-    public Report? Tables()
+    /// <summary>Whether it has the runs of some plans, and they are those of this scenario, fit and program.</summary>
+    public async Task<bool> Holds(Scenario scenario, FitResult? fit, EnsemblePlan[] plans, CancellationToken cancel)
     {
-        try
-        {
-            return _tables ??= Report.Deserialize(PrecomputedResultsJson.Default.Report);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
+        if (!IsMadeFrom(scenario, fit) || !plans.All(plan => Versions.ContainsKey(plan.WorldName)))
+            return false;
+        // The results version says nothing about the code of somebody's own words.
+        if (IsIntact && Words.Of(scenario) == StandardLexicon.Instance)
+            return true;
+        return await Repeats(scenario, plans, cancel).ConfigureAwait(false);
     }
 
-    /// <summary>Whether the runs are those of this scenario, fit and program. The first run of each plan is simulated again.</summary>
-    public async Task<bool> Holds(Scenario scenario, FitResult? fit, IEnumerable<EnsemblePlan> probed, CancellationToken cancel)
+    /// <summary>Whether every version fits the scenario, and the first run of each plan ends as saved if it is simulated again.</summary>
+    public async Task<bool> Repeats(Scenario scenario, IEnumerable<EnsemblePlan> plans, CancellationToken cancel)
     {
         var columns = SupporterColumns.Of(scenario)?.Count ?? 0;
-        if (!IsMadeFrom(scenario, fit) || !Versions.Values.All(IsWhole))
+        if (!Versions.Values.All(IsWhole))
             return false;
-        var (firstRuns, again) = (probed.Select(First).ToList(), new EnsembleSet());
+        var (firstRuns, again) = (plans.Select(First).ToList(), new EnsembleSet());
         var endings = await SimulationResults.Simulate(firstRuns, again, new LocalRunner(), null, cancel).ConfigureAwait(false);
         cancel.ThrowIfCancellationRequested();
         return firstRuns.TrueForAll(IsAsSaved);
@@ -134,9 +131,8 @@ internal sealed record PrecomputedResults(
             FirstRuns.GetValueOrDefault(plan.WorldName) == again.Rows(plan).Fingerprint.ToString()
             && Versions.GetValueOrDefault(plan.WorldName)?.Fates.FirstOrDefault() == endings[plan.WorldName].Fates[0];
 
-        bool IsWhole(RunOutcomes? version) =>
-            version is not null
-            && version.Support.Length == version.Fates.Length
+        bool IsWhole(RunOutcomes version) =>
+            version.Support.Length == version.Fates.Length
             && Array.TrueForAll(version.Fates, fates => fates?.Length == scenario.Cast.Contenders.Length)
             && Array.TrueForAll(version.Supporters ?? [], run => SupporterShares.IsWhole(run, columns));
     }
@@ -144,7 +140,16 @@ internal sealed record PrecomputedResults(
     /// <summary>The saved fit, if these results were made with it from the same files. It was checked then, so its own runs need no repeating.</summary>
     public FitResult? FitOf(Scenario scenario, FitResult? fit) => IsMadeFrom(scenario, fit) ? fit : null;
 
-    public string ToJson() => JsonSerializer.Serialize(this, PrecomputedResultsJson.Default.PrecomputedResults) + "\n";
+    public string ToJson() => JsonChecksum.AddTo(JsonSerializer.Serialize(this, PrecomputedResultsJson.Default.PrecomputedResults)) + "\n";
+
+    private Report Tables(bool hasSections)
+    {
+        if (hasSections)
+            return Report.Deserialize(PrecomputedResultsJson.Default.Report) ?? throw new JsonException();
+        return new(Report.GetProperty("title").GetString()!, Lines("lead"), [], Lines("colophon"));
+
+        ImmutableArray<string> Lines(string field) => [.. Report.GetProperty(field).EnumerateArray().Select(line => line.GetString()!)];
+    }
 
     private bool IsMadeFrom(Scenario scenario, FitResult? fit) =>
         ResultsVersion == ProgramVersion.Results && Digest == DigestOf(scenario, fit);
@@ -166,5 +171,6 @@ internal sealed record PrecomputedResults(
     RespectRequiredConstructorParameters = true
 )]
 [JsonSerializable(typeof(PrecomputedResults))]
+[JsonSerializable(typeof(RunOutcomes))]
 [JsonSerializable(typeof(Report))]
 internal sealed partial class PrecomputedResultsJson : JsonSerializerContext;

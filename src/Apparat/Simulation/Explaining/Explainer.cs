@@ -9,22 +9,22 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
 
     private ExplainSizes UsualSizes => request.Depth == ExplainDepth.Everything ? ExplainSizes.OfFullReport : new();
 
-    // Saved results are read and checked on another core, while this one reads the scenario and the record.
+    // Saved results are read on another core, while this one reads the scenario and the record.
     public async Task<ExplainResult> Run(Action<CaseAnswer>? beforeTheRuns)
     {
         var reading = Task.Run(() => SavedWork.Read(request), CancellationToken.None);
         var (read, scenario) = Load();
-        var checking = Task.Run(async () => await SavedWork.Check(await reading, request, scenario, cancel), CancellationToken.None);
 
         // The votes, claims and beliefs belong to the case, and not to the model of an interpretation.
         var filed = request.Account is null ? read : ScenarioFile.Read(_name);
         var answer = new CaseAnswer(_name, filed.Scenario ?? throw new ScenarioException(filed), cancel);
         beforeTheRuns?.Invoke(answer);
-        var record = answer.HasEveryStudy(request.NeedsStudy)
+        var hasEveryStudy = answer.HasEveryStudy(request.NeedsStudy);
+        var record = hasEveryStudy
             ? answer.OfTheRecord(request.IsAsFiled, Claims.Of(_name, request.IsAsFiled ? filed : null))
             : new("", "", []);
 
-        var saved = await checking;
+        var saved = await SavedWork.Check(await reading, request, scenario, hasEveryStudy, cancel);
         foreach (var notice in saved.Notices)
             simulator.Tell(notice);
         var runs = saved.File?.Runs ?? request.Runs ?? UsualRuns(scenario);
@@ -100,7 +100,7 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
     private async Task<ExplainResult> Renew(Scenario scenario, CaseAnswer answer, FitResult? fit, int runs, Frame frame)
     {
         var made = await PrecomputedResults.Make(scenario, fit, request.Seed, runs, frame, simulator.Runner(), simulator.Progress, cancel);
-        return new(scenario, answer, (await made.For(scenario, fit, cancel))!, frame) { Saved = made };
+        return new(scenario, answer, (await made.For(scenario, fit, hasSections: true, cancel))!, frame) { Saved = made };
     }
 
     private async Task<ExplainResult> SimulateAfresh(Scenario scenario, CaseAnswer answer, SavedWork saved, int runs, Frame frame)

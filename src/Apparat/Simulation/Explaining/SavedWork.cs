@@ -17,12 +17,17 @@ internal sealed record SavedWork(FitResult? Fit, string[] Notices)
         var isWanted = request.FitsSavedResults && request.SavedResults != SavedResultsUse.Renew;
         if (!isWanted || !System.IO.File.Exists(PrecomputedResults.PathOf(request.Name)))
             return null;
-        var results = PrecomputedResults.Read(request.Name);
-        return new(results?.Tables() is null ? null : results, FitFile.Unchecked(request.Name));
+        return new(PrecomputedResults.Read(request.Name), FitFile.Unchecked(request.Name));
     }
 
     /// <summary>Keeps of what was read only what belongs to this scenario and this request.</summary>
-    public static async Task<SavedWork> Check(Unchecked? read, ExplainRequest request, Scenario scenario, CancellationToken cancel)
+    public static async Task<SavedWork> Check(
+        Unchecked? read,
+        ExplainRequest request,
+        Scenario scenario,
+        bool needsTables,
+        CancellationToken cancel
+    )
     {
         var onlyFit = FindFit(read, request, scenario);
         if (read is null)
@@ -32,7 +37,7 @@ internal sealed record SavedWork(FitResult? Fit, string[] Notices)
             var isOfOtherRuns = saved.Seed != request.Seed || (request.Runs ?? saved.Runs) != saved.Runs;
             if (isOfOtherRuns)
                 return onlyFit;
-            if (await saved.For(scenario, onlyFit.Fit, cancel) is { } results)
+            if (await saved.For(scenario, onlyFit.Fit, needsTables, cancel) is { } results)
                 return onlyFit with { File = saved, Results = results };
         }
         var outOfDate =

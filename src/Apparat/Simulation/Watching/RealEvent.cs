@@ -8,7 +8,7 @@ namespace Apparat;
 internal sealed record RealEvent(int Month, string Text, string? Tally = null, int? Body = null)
 {
     /// <summary>One for each month with a recorded vote, or in which a leader left the top body.</summary>
-    public static RealEvent[] Of(Machine machine, Recount? recount, DatedRecord? record)
+    public static RealEvent[] Of(Machine machine, Recount? recount, ImmutableArray<VoteEntry> counts)
     {
         var scenario = machine.Scenario;
         var votes = (recount?.Record.Votes ?? []).Select(vote => (vote.Date, Event: Vote(vote.Date, vote.Title, vote.Roster.Body)));
@@ -40,7 +40,7 @@ internal sealed record RealEvent(int Month, string Text, string? Tally = null, i
                 : null;
 
         RealEvent Vote(DateOnly day, string title, string body) =>
-            record?.Votes.FirstOrDefault(vote => vote.Day == day && vote is { For: not null, Against: not null }) is { } counted
+            counts.FirstOrDefault(vote => vote.Day == day && vote is { For: not null, Against: not null }) is { } counted
                 ? new(machine.MonthOf(day), title, Invariant($"{counted.For} to {counted.Against}"), Place(counted.Body) ?? Place(body))
                 : new(machine.MonthOf(day), title);
 

@@ -43,7 +43,7 @@ internal sealed class WhatIfPlayer(WhatIfRequest request, Simulator simulator, C
     {
         var runs = request.Runs ?? WhatIfRequest.UsualRuns;
         var (before, after) = (Plan(played.Baseline), Plan(played.Change));
-        var saved = request.Runs is null ? await Saved(before, after) : [];
+        var saved = (request.Runs is null ? await Saved(before, after) : null) ?? SavedOutcomes.Of([]);
         // Each changed run needs an unchanged one to be paired with.
         if (saved.TryGetValue(before.WorldName, out var baseline))
             runs = Math.Min(baseline.Fates.Length, saved.GetValueOrDefault(after.WorldName)?.Fates.Length ?? runs);
@@ -69,13 +69,13 @@ internal sealed class WhatIfPlayer(WhatIfRequest request, Simulator simulator, C
     }
 
     // Results from a fit that passed have other inputs than new runs, so the two cannot be paired.
-    private async Task<Dictionary<string, RunOutcomes>> Saved(EnsemblePlan before, EnsemblePlan after)
+    private async Task<IReadOnlyDictionary<string, RunOutcomes>?> Saved(EnsemblePlan before, EnsemblePlan after)
     {
         var name = request.Name;
         if (PrecomputedResults.Read(name) is not { Runs: >= FewestSaved } known || known.Seed != before.Seed)
-            return [];
+            return null;
         var fit = known.FitOf(before.Scenario, FitFile.Unchecked(name)) ?? FitFile.Find(name, before.Scenario).Fit;
         EnsemblePlan[] probed = known.Versions.ContainsKey(after.WorldName) ? [before, after] : [before];
-        return fit is not { Passed: true } && await known.Holds(before.Scenario, fit, probed, cancel) ? known.Versions : [];
+        return fit is not { Passed: true } && await known.Holds(before.Scenario, fit, probed, cancel) ? known.Versions : null;
     }
 }

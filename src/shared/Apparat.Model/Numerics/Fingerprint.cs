@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Globalization;
 using System.Runtime.CompilerServices;
 
@@ -81,5 +82,17 @@ internal struct FingerprintBuilder
         foreach (var c in text)
             second = (second * 31) + c;
         Add(second);
+    }
+
+    public void Add(ReadOnlySpan<byte> bytes)
+    {
+        Add((ulong)bytes.Length);
+        for (; bytes.Length >= sizeof(ulong); bytes = bytes[sizeof(ulong)..])
+            Add(BinaryPrimitives.ReadUInt64BigEndian(bytes));
+        var rest = 0UL;
+        foreach (var one in bytes)
+            rest = (rest << 8) | one;
+        if (!bytes.IsEmpty)
+            Add(rest);
     }
 }

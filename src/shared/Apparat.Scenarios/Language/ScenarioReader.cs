@@ -31,12 +31,12 @@ internal sealed class ScenarioReader(Lexicon lexicon)
     {
         var diagnostics = new Diagnostics();
         var digest = new FingerprintBuilder();
-        Digest(ref digest, bytes);
+        digest.Add(bytes);
         var context = new BindingContext(lexicon, diagnostics, file =>
         {
             var content = open(file);
             if (content is not null)
-                Digest(ref digest, content);
+                digest.Add(content);
             return content;
         });
         const string howToStart = "Start from: apparat new my-organisation";
@@ -60,18 +60,6 @@ internal sealed class ScenarioReader(Lexicon lexicon)
             Sentences = [.. context.Sentences],
             Root = yaml.Root,
         };
-    }
-
-    private static void Digest(ref FingerprintBuilder digest, byte[] bytes)
-    {
-        digest.Add((ulong)bytes.Length);
-        for (var i = 0; i < bytes.Length; i += 8)
-        {
-            var word = 0UL;
-            for (var k = i; k < Math.Min(bytes.Length, i + 8); k++)
-                word = (word << 8) | bytes[k];
-            digest.Add(word);
-        }
     }
 
     private Scenario? Bind(BindingContext context, Node root)

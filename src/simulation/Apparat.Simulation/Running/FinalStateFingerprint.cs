@@ -12,9 +12,10 @@ internal static class FinalStateFingerprint
     public static ulong Of(SimulationState state)
     {
         var sum = 0UL;
-        for (var person = 0; person < state.Compiled.People + state.Compiled.Cadres; person++)
+        var tiedTo = state.Loyalties.TiedTo[..(state.Compiled.People + state.Compiled.Cadres)];
+        for (var person = 0; person < tiedTo.Length; person++)
         {
-            for (var ties = state.Loyalties.TiedTo[person]; ties != 0; ties &= ties - 1)
+            for (var ties = tiedTo[person]; ties != 0; ties &= ties - 1)
             {
                 var h = BitOperations.TrailingZeroCount(ties);
                 sum += Number(state.Compiled.PersonKey[person] - KeyOf(state, h), state.Loyalties.Unfaded(person)[h]);

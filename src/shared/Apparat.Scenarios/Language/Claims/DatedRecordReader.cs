@@ -38,7 +38,7 @@ internal sealed partial class DatedRecordReader(BindingContext context, Scenario
         var chosen = offices.Select(o => o.Entry with { ChosenBy = [.. Split(o.ChosenBy).Select(n => Subject(n))] }).ToList();
         var acts = Rows("acts", Act, "id", "date", "who", "act", "happened", "source");
         var events = Rows("events", Event, "date", "title", "source");
-        var votes = Rows("votes", Vote, "date", "body", "question", "for", "against", "source");
+        var votes = ReadVotes();
         var counts = Rows("appointments", Count, "metric", "value", "period", "source").AddRange(votes.SelectMany(Cast));
         ImmutableArray<OfficeEntry> known = [.. _offices.Names.Select(name => chosen.Find(o => o.Name == name) ?? Plain(name))];
         var holdings = new SeatsAsHistory(new(scenario.Calendar.From, scenario.Calendar.Until), known, posts).Of(modelSeats);
@@ -66,6 +66,9 @@ internal sealed partial class DatedRecordReader(BindingContext context, Scenario
         };
         return (record, Speak(record));
     }
+
+    /// <summary>The counted votes, which need no other table.</summary>
+    public ImmutableArray<VoteEntry> ReadVotes() => Rows("votes", Vote, "date", "body", "question", "for", "against", "source");
 
     private ClaimLanguage Speak(DatedRecord record)
     {
