@@ -65,13 +65,13 @@ internal sealed class TellCommand(Terminal terminal)
         else if (parse.GetValue(_json))
         {
             terminal.SayAll(told.Start.Notes);
-            var json = await told.ToJson(isWhole, picture?.ToJson(told.Start.Plan, told.Start.Run), cancel);
+            var json = told.ToJson(isWhole, picture?.ToJson(told.Start.Plan, told.Start.Run));
             terminal.Write(VoteExplanationOutput.AddTo(json, voter is null ? [] : told.VotesOf(voter)));
         }
         else if (voter is not null)
             terminal.Prose(told.HeadingOfVotes(width) + VoteExplanationOutput.Text(told.VotesOf(voter, story.Rename)));
         else
-            terminal.Prose(await told.ToText(story.Rename, isWhole ? null : OnOnePage, width, cancel));
+            terminal.Prose(told.ToText(story.Rename, isWhole ? null : OnOnePage, width));
         return ExitCode.Done;
 
         Chronicle OnOnePage(Chronicle chronicle) => chronicle.OnOnePage(story.Alliances, story.Words);

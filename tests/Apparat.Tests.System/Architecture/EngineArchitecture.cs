@@ -40,6 +40,7 @@ public sealed class EngineArchitecture
                 "Histories",
                 "LeaderDrawColumns",
                 "LocalRunner",
+                "MachineInOneRun",
                 "MotionReasons",
                 "ObservedColumns",
                 "ReasonFinder",

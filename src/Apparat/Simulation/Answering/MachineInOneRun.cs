@@ -1,25 +1,24 @@
 namespace Apparat;
 
-/// <summary>What opens a chronicle: the office holder's supporters year by year, and the leaders who fall.</summary>
-internal sealed class MachineInOneRun(Trace trace, SupporterTable table)
+/// <summary>What opens a chronicle: the office holder's supporters year by year, and the leaders who fall. It watches the run that is told.</summary>
+internal sealed class MachineInOneRun(Scenario world, SupporterColumns columns) : IRunObserver
 {
-    public SupporterTable Table => table;
+    private readonly double[][] _shares = [.. columns.Columns.Select(_ => new double[1])];
 
-    /// <summary>Plays the run again to count the supporters; null if the scenario lacks the bodies for that.</summary>
-    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
-    public static async Task<MachineInOneRun?> Of(Trace trace, CancellationToken cancel)
-    {
-        if (SupporterColumns.Of(trace.Scenario) is null)
-            return null;
-        var plan = RunOutcomes.CountingSupporters(RunOutcomes.Plan(trace.Scenario, null, trace.Seed, trace.Number, 1));
-        var runs = await SimulationResults.Simulate([plan], new(), new LocalRunner(1), null, cancel).ConfigureAwait(false);
-        cancel.ThrowIfCancellationRequested();
-        return new(trace, SupporterTable.Of(trace.Scenario, ("this run", runs[plan.WorldName].Supporters))!);
-    }
+    public SupporterTable Table => SupporterTable.Of(world, ("this run", SupporterShares.Pack(_shares, runs: 1)))!;
 
-    public string ToText(int width) => $"{table.Caption}\n{table.ToText(width)}{Falls()}\n";
+    /// <summary>Null if the scenario lacks the bodies in which supporters are counted.</summary>
+    public static MachineInOneRun? Of(Scenario world) => SupporterColumns.Of(world) is { } columns ? new(world, columns) : null;
 
-    private string Falls()
+    public void Begin(SimulationState state) { }
+
+    public void EndTurn(SimulationState state) => columns.Write(state.Scene, _shares, row: 0);
+
+    public void End(SimulationState state) { }
+
+    public string ToText(Trace trace, int width) => $"{Table.Caption}\n{Table.ToText(width)}{Falls(trace)}\n";
+
+    private static string Falls(Trace trace)
     {
         var (scenario, prize) = (trace.Scenario, trace.Scenario.Question!.Prize);
         var leaders = scenario.Cast.Heads.Except(scenario.Cast.Founders).ToHashSet();

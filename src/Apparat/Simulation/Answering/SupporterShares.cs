@@ -13,10 +13,12 @@ internal sealed class SupporterShares(IEnumerable<string> runs)
     /// <summary>In the form of one run.</summary>
     public string Medians => Pack(Enumerable.Range(0, _runs[0].Length).Select(place => At(place)?.Median));
 
-    public static string[] Pack(SupporterColumns layout, Rows runs)
+    public static string[] Pack(SupporterColumns layout, Rows runs) =>
+        Pack([.. layout.Columns.Select(column => runs[column.Name])], runs.Count);
+
+    public static string[] Pack(double[][] columns, int runs)
     {
-        var columns = layout.Columns.Select(column => runs[column.Name]).ToList();
-        return [.. Enumerable.Range(0, runs.Count).Select(run => Pack(columns.Select(shares => Percent(shares[run]))))];
+        return [.. Enumerable.Range(0, runs).Select(run => Pack(columns.Select(shares => Percent(shares[run]))))];
 
         static int? Percent(double share) => double.IsNaN(share) ? null : (int)Math.Round(100 * share, MidpointRounding.AwayFromZero);
     }
@@ -27,16 +29,19 @@ internal sealed class SupporterShares(IEnumerable<string> runs)
     /// <summary>Null if the body has no members in any run. Each figure is that of a run, the lower of two.</summary>
     public MiddleHalf? At(int place)
     {
-        var sorted = new List<int>(_runs.Length);
+        var runsWith = new int[NoMembers + 1];
         foreach (var run in _runs)
-        {
-            if (run[place] != NoMembers)
-                sorted.Add(run[place]);
-        }
-        sorted.Sort();
-        return sorted.Count == 0 ? null : new(Quartile(1), Quartile(2), Quartile(3));
+            runsWith[run[place]]++;
+        var counted = _runs.Length - runsWith[NoMembers];
+        return counted == 0 ? null : new(Quartile(1), Quartile(2), Quartile(3));
 
-        int Quartile(int number) => sorted[((sorted.Count * number) - 1) / 4];
+        int Quartile(int number)
+        {
+            var percent = 0;
+            for (var below = ((counted * number) - 1) / 4; below >= runsWith[percent]; percent++)
+                below -= runsWith[percent];
+            return percent;
+        }
     }
 
     /// <summary>The runs in which the supporters are more than half of the body.</summary>

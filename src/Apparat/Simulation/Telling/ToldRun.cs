@@ -10,7 +10,9 @@ internal sealed record ToldRun(Scenario Scenario, Amendment? Change, ChronicleSt
 {
     private EnsemblePlan Plan => Start.Plan;
 
-    private Trace WithReasons => field ??= Histories.TellWithReasons(Plan.World, Plan.Seed, Start.Run);
+    private MachineInOneRun? Machine => field ??= MachineInOneRun.Of(Plan.World);
+
+    private Trace WithReasons => field ??= Histories.TellObserved(Plan.World, Plan.Seed, Start.Run, Machine);
 
     private Trace WithMotives => field ??= Histories.TellWithMotives(Plan.World, Plan.Seed, Start.Run);
 
@@ -18,23 +20,25 @@ internal sealed record ToldRun(Scenario Scenario, Amendment? Change, ChronicleSt
     /// <param name="rename">Gives a run those names.</param>
     /// <param name="shorten">Fits the chronicle on one page; null to tell everything.</param>
     /// <param name="width">Of a line.</param>
-    public async Task<string> ToText(Func<Trace, Trace> rename, Func<Chronicle, Chronicle>? shorten, int width, CancellationToken cancel)
+    public string ToText(Func<Trace, Trace> rename, Func<Chronicle, Chronicle>? shorten, int width)
     {
         var (named, isWhole) = (rename(WithReasons), shorten is null);
-        var chronicle = Chronicle.Of(named, Plan.VersionName, isWhole) with
+        var chronicle = (
+            isWhole ? Chronicle.Of(named, Plan.VersionName, everything: true) : Chronicle.Outline(named, Plan.VersionName)
+        ) with
         {
             RealEvents = Chronicle.RealEventsOf(Scenario),
-            Opening = Notes(width) + (await MachineInOneRun.Of(WithReasons, cancel))?.ToText(width),
+            Opening = Notes(width) + Machine?.ToText(WithReasons, width),
             Closing = FollowedVoteWording.Of(named)?.ToText(width, isBrief: !isWhole) ?? "",
         };
         return ChronicleText.Render(shorten?.Invoke(chronicle) ?? chronicle);
     }
 
     /// <summary>The chronicle, with the routine events if it is to be whole. The picture is that of the run's version.</summary>
-    public async Task<JsonObject> ToJson(bool isWhole, JsonObject? picture, CancellationToken cancel)
+    public JsonObject ToJson(bool isWhole, JsonObject? picture)
     {
         var json = ChronicleText.ToJson(Chronicle.Of(WithReasons, Plan.WorldName, isWhole));
-        json["supporters"] = (await MachineInOneRun.Of(WithReasons, cancel))?.Table.ToJson("percent") ?? [];
+        json["supporters"] = Machine?.Table.ToJson("percent") ?? [];
         json["picture"] = picture;
         json["followed_vote"] = FollowedVoteWording.Of(WithReasons)?.ToJson();
         return json;

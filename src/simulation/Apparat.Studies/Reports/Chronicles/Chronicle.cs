@@ -114,6 +114,14 @@ public sealed record Chronicle(
     public static Chronicle Of(Trace trace, string world = "as it was", bool everything = false)
     {
         ArgumentNullException.ThrowIfNull(trace);
+        return Of(trace, world, phrases => everything ? [.. Everything(trace, phrases)] : new ChronicleShortener(trace, phrases).Lines());
+    }
+
+    /// <summary>Its start and end alone, for a page that picks its own entries.</summary>
+    internal static Chronicle Outline(Trace trace, string world) => Of(trace, world, _ => []);
+
+    private static Chronicle Of(Trace trace, string world, Func<TraceEntryWording, ImmutableArray<ChronicleLine>> entries)
+    {
         var phrases = new TraceEntryWording(trace);
         return new(
             trace.Scenario.Name,
@@ -122,7 +130,7 @@ public sealed record Chronicle(
                 .. Start(trace, phrases, _ => true),
                 .. new BodyIntroductions(trace.Scenario, phrases).JointBodies.Select(body => $"{body.Name}: {body.Meaning}"),
             ],
-            everything ? [.. Everything(trace, phrases)] : new ChronicleShortener(trace, phrases).Lines(),
+            entries(phrases),
             End(trace),
             trace
         );

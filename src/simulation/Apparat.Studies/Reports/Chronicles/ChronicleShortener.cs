@@ -18,6 +18,7 @@ internal sealed class ChronicleShortener
     private readonly OrganId? _title;
     private readonly HashSet<PersonId> _heads;
     private readonly OrganId? _prize;
+    private readonly ILookup<Turn, TraceEntry> _alliancesByTurn;
     private readonly ImmutableArray<ChronicleLine>.Builder _lines = ImmutableArray.CreateBuilder<ChronicleLine>();
     private readonly SortedDictionary<int, List<PersonId>> _routine = [];
     private readonly HashSet<(PersonId Member, PersonId Target)> _enmities = [];
@@ -28,6 +29,7 @@ internal sealed class ChronicleShortener
     private readonly HashSet<NamedAlliance> _ended = [];
     private (PersonId Target, List<PersonId> Members) _alliance = (PersonId.None, []);
     private (TraceEntry[] Entries, bool[] Silent) _month;
+    private MonthOfTrace _thisMonth = new([]);
     private int _toldBefore;
 
     public ChronicleShortener(Trace trace, TraceEntryWording phrases)
@@ -36,6 +38,7 @@ internal sealed class ChronicleShortener
         (_reasons, _careers, _title) = (new(trace, phrases), new(trace, phrases), Chronicle.TitleIn(trace));
         _asides = new(trace, phrases, _reasons);
         _heads = [.. _scenario.Cast.Heads];
+        _alliancesByTurn = trace.Entries.Where(e => e.Kind == TraceKind.Allied).ToLookup(e => e.Turn);
         // Where the prize is the body that decides, its seats are as routine as others.
         _prize = _scenario.Question is { } q && q.Prize != q.DecisiveBody ? q.Prize : null;
         phrases.NumbersTheUnnamed = !HasTiers;
@@ -61,6 +64,7 @@ internal sealed class ChronicleShortener
                 SumUp(before);
             year = now;
             TraceEntry[] entries = [.. months[turn]];
+            _thisMonth = new(entries);
             _month = (entries, Follows(entries));
             for (var i = 0; i <= entries.Length; i++)
             {
@@ -295,13 +299,13 @@ internal sealed class ChronicleShortener
     private void Person(int i, ChronicleLine line)
     {
         var entries = _month.Entries;
-        var (e, again) = (entries[i], IsBack(entries, i));
+        var (e, again) = (entries[i], _thisMonth.IsBack(i));
         var seats = All(i, k =>
             entries[k].Kind == e.Kind
             && entries[k].Person == e.Person
             && entries[k].By == e.By
             && IsTold(entries[k])
-            && IsBack(entries, k) == again
+            && _thisMonth.IsBack(k) == again
         );
         var organs = seats.ConvertAll(x => x.Organ);
         var branch = Branch(seats);
@@ -454,12 +458,9 @@ internal sealed class ChronicleShortener
             && (ReasonWording.IsAttack(e, member, target) || ReasonWording.IsAttack(e, target, member))
         );
 
-    // Leaders choose sides one after another, so an alliance takes some months to settle.
     private bool Stays(PersonId member, PersonId target, DateOnly from) =>
-        _trace
-            .Entries.Where(e => e.Kind == TraceKind.Allied && _scenario.Calendar.FirstDayOf(e.Turn) <= from.AddMonths(MonthsToSettle))
-            .GroupBy(e => e.Turn)
-            .Last()
+        _alliancesByTurn
+            .Last(turn => _scenario.Calendar.FirstDayOf(turn.Key) <= from.AddMonths(MonthsToSettle))
             .Any(e => e.Person == target && e.By == member);
 
     private void Renewal(int i, ChronicleLine line)
@@ -498,7 +499,7 @@ internal sealed class ChronicleShortener
         [
             .. Enumerable
                 .Range(0, renewed)
-                .Where(k => entries[k].Kind == TraceKind.Placed && entries[k].Organ == entries[renewed].Organ && !IsBack(entries, k))
+                .Where(k => entries[k].Kind == TraceKind.Placed && entries[k].Organ == entries[renewed].Organ && !_thisMonth.IsBack(k))
                 .Select(k => entries[k].By),
         ];
     }
@@ -529,17 +530,17 @@ internal sealed class ChronicleShortener
                 TraceKind.Happened when _scenario.Events[(int)e.Value].Happening.Fills is { } filled => !Effects(entries, i)
                     .Any(effect => effect.Kind == TraceKind.Placed && effect.Organ == filled),
                 TraceKind.Happened => _scenario.Events[(int)e.Value].Happening is ISizeChange or { Completes: not null },
-                TraceKind.Stood => byEvent || Carried(entries, i).Any(),
+                TraceKind.Stood => byEvent || _thisMonth.CarriesOutMotion(i),
                 TraceKind.Heard or TraceKind.Steered => byEvent || byVote,
                 TraceKind.Resized => byVote || (HasTiers && renewed.Contains(e.Organ)) || !(IsMain(e.Organ) || e.Value == 0),
                 TraceKind.Left => (byEvent && !silent[i - 1])
                     || MovesUp(entries, i)
-                    || IsGone(entries, i)
-                    || IsVotedOut(entries, i)
-                    || IsBack(entries, i)
+                    || _thisMonth.IsGone(i)
+                    || _thisMonth.IsVotedOut(i)
+                    || _thisMonth.IsBack(i)
                     || Renewal(e),
-                TraceKind.Placed when e.Clause == default && IsFilledByEvent(entries[..i], e.Organ) => true,
-                TraceKind.Placed => (IsBack(entries, i) && !IsBackFromVote(entries, i)) || Renewal(e),
+                TraceKind.Placed when e.Clause == default && _thisMonth.IsFilledByEvent(i, _scenario) => true,
+                TraceKind.Placed => (_thisMonth.IsBack(i) && !_thisMonth.IsBackFromVote(i)) || Renewal(e),
                 _ => false,
             };
         }
@@ -550,60 +551,12 @@ internal sealed class ChronicleShortener
             renewed.Contains(e.Organ) && !_heads.Contains(e.Person) && !_phrases.IsPost(e.Organ) && e.Organ != _prize;
     }
 
-    private bool IsFilledByEvent(IEnumerable<TraceEntry> earlier, OrganId organ) =>
-        earlier.Any(e => e.Kind == TraceKind.Happened && _scenario.Events[(int)e.Value].Happening.Fills == organ);
-
-    // Motions carried this month against the person a line is about that the line carries out.
-    private static IEnumerable<TraceEntry> Carried(TraceEntry[] entries, int i)
-    {
-        var (person, clause) = (entries[i].Person, entries[i].Clause);
-        return entries
-            .Take(i)
-            .Where(v =>
-                v is { Kind: TraceKind.Voted, Value: > 0 }
-                && v.Clause == clause
-                && (v.Person == person || v.Second == person || v.Third == person)
-            );
-    }
-
-    private static bool IsVotedOut(TraceEntry[] entries, int i) =>
-        Carried(entries, i).Any(v => v.Move.Object == entries[i].Organ.Index || v.Move.Kind == MoveKind.Other);
-
-    // Whose seat was voted away and who was chosen for it again: both are told.
-    private static bool IsBackFromVote(TraceEntry[] entries, int i) =>
-        Enumerable
-            .Range(0, i)
-            .Any(k =>
-                entries[k].Kind == TraceKind.Left
-                && entries[k].Person == entries[i].Person
-                && entries[k].Organ == entries[i].Organ
-                && IsVotedOut(entries, k)
-            );
-
-    // Somebody who leaves a seat and is back in one of the same organ within the month has kept it.
-    private static bool IsBack(TraceEntry[] entries, int i)
-    {
-        var e = entries[i];
-        return e.Kind == TraceKind.Left
-            ? entries.Skip(i + 1).Any(o => o.Kind == TraceKind.Placed && o.Person == e.Person && o.Organ == e.Organ)
-            : entries.Take(i).Any(o => o.Kind == TraceKind.Left && o.Person == e.Person && o.Organ == e.Organ);
-    }
-
     // A seat that is given up for a higher one.
     private bool MovesUp(TraceEntry[] entries, int i) =>
         i + 1 < entries.Length
         && entries[i + 1] is { Kind: TraceKind.Placed } next
         && next.Person == entries[i].Person
         && !IsMain(entries[i].Organ);
-
-    private static bool IsGone(TraceEntry[] entries, int i) =>
-        entries
-            .Take(i)
-            .Any(s =>
-                s.Kind == TraceKind.Stood
-                && s.Person == entries[i].Person
-                && (Standing)(int)s.Value is Standing.Dead or Standing.Expelled or Standing.Exiled
-            );
 
     private bool IsTold(TraceEntry e) =>
         _heads.Contains(e.Person)

@@ -185,7 +185,7 @@ internal sealed class ReasonWording(Trace trace, TraceEntryWording phrases)
     private string OfLeaving(int place)
     {
         var left = trace.Entries[place];
-        var before = trace.Entries.Take(place).Reverse().TakeWhile(e => e.Turn == left.Turn).ToList();
+        var before = Enumerable.Range(1, place).Select(back => trace.Entries[place - back]).TakeWhile(e => e.Turn == left.Turn).ToList();
         var after = trace.Entries.Skip(place + 1).TakeWhile(e => e.Turn == left.Turn).ToList();
         var who = phrases.IsNamed(left.Person) ? phrases.Name(left.Person) : "that person";
         if (trace.Asides.OfType<Dismissal>().FirstOrDefault(one => one.Place == place) is { } dismissal)
