@@ -171,7 +171,10 @@ public sealed class KeptAnswerLaws
                 var seats = world.Seats.Of(person.Index).ToArray();
                 if (seats.Length > 0)
                     seated.Add(person.Index);
-                if (world.Seats.Rank[person.Index] != world.Seats.RankOf(person.Index))
+                var ranks = Array.ConvertAll(world.Seats.Of(person.Index).ToArray(), seat =>
+                    world.Compiled.Rank[world.Compiled.SeatOrgan[seat]]
+                );
+                if (world.Seats.Rank[person.Index] != world.Seats.RankOf(ranks.Append(0).Max(), ranks.Sum()))
                     Faults.Add($"turn {world.Clock.Turn}: rank of {person}");
                 if (world.Dependences.Over(person.Index) != anew.Over(person.Index))
                     Faults.Add($"turn {world.Clock.Turn}: heads over {person}");

@@ -21,11 +21,7 @@ internal static class PortableBuildLauncher
             return;
         var isToProfile = IsLongJob(args) && Environment.GetEnvironmentVariable(Profiling) is null;
         if (isToProfile)
-        {
             _ = SetVariable(Profiling, "1", overwrite: 0);
-            // .NET's usual 30 calls, which it reads as a hexadecimal number.
-            _ = SetVariable("DOTNET_TC_CallCountThreshold", "1E", overwrite: 0);
-        }
         var isNeeded = !VocabularyPluginOption.CanLoad && (ValueOf("--words", args) ?? ValueOf("--cluster", args)) is not null;
         if ((isToProfile || isNeeded) && Locate() is [var file, ..] program)
             _ = Execute(file, [.. program, .. args, null]);

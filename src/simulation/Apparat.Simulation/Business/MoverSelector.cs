@@ -14,6 +14,9 @@ internal sealed class MoverSelector(
 {
     private static readonly Purpose Mover = Purpose.Of("mover");
 
+    private readonly int _firstClass = compiled.People + compiled.Cadres;
+    private readonly double[] _voices = new double[gathering.Voters.Most];
+
     /// <summary>The holder of a body's agenda, if they decide this item of it; else nobody.</summary>
     public PersonId Holder(int body, int index)
     {
@@ -38,15 +41,19 @@ internal sealed class MoverSelector(
         if (Holder(body, index) is { IsNone: false } holder)
             return holder;
         var voters = gathering.Gather(body);
+        var weights = gathering.Voters.Weights;
+        var voices = _voices.AsSpan(0, voters.Length);
         var all = 0.0;
-        for (var v = 0; v < voters.Length; v++)
-            all += Voice(v, out _);
+        for (var v = 0; v < voices.Length; v++)
+            all += voices[v] = SpeakerFor(voters[v]) is { IsNone: false } speaker
+                ? weights[v] * population.TraitOf(speaker.Index, Trait.Prestige)
+                : 0;
         var at = draws.Chance.Unit(Mover, compiled.Organs[body].Key, clock.Moment, (ulong)index) * all;
-        for (var v = 0; v < voters.Length; v++)
+        for (var v = 0; v < voices.Length; v++)
         {
-            at -= Voice(v, out var speaker);
+            at -= voices[v];
             if (at < 0)
-                return PatronPresent(speaker);
+                return PatronPresent(SpeakerFor(voters[v]));
         }
         return PersonId.None;
     }
@@ -60,16 +67,11 @@ internal sealed class MoverSelector(
             ? compiled.Heads[head]
             : speaker;
 
-    // Members speak for themselves, weighted by esteem. The head whom a class of delegates follows speaks for it.
-    private double Voice(int voter, out PersonId speaker)
-    {
-        speaker = gathering.Voters[voter];
-        if (speaker.Index >= compiled.People + compiled.Cadres)
-        {
-            speaker = loyalties.PatronOf(speaker.Index) is >= 0 and var head ? compiled.Heads[head] : PersonId.None;
-            if (speaker.IsNone || !population.IsActive(speaker.Index))
-                return 0;
-        }
-        return gathering.Voters.Weights[voter] * population.TraitOf(speaker.Index, Trait.Prestige);
-    }
+    // Members speak for themselves. The head whom a class of delegates follows speaks for it.
+    private PersonId SpeakerFor(PersonId voter) => voter.Index < _firstClass ? voter : HeadFollowedBy(voter);
+
+    private PersonId HeadFollowedBy(PersonId delegates) =>
+        loyalties.PatronOf(delegates.Index) is >= 0 and var head && population.IsActive(compiled.Heads[head].Index)
+            ? compiled.Heads[head]
+            : PersonId.None;
 }

@@ -18,13 +18,13 @@ internal sealed class RegularBusiness(
 
     public void Run()
     {
-        if (clock.IsReplaying)
+        if (clock.IsReplaying || !sittings.AnyMeets)
             return;
         for (var i = 0; i < rulebook.Regular.Length; i++)
         {
             var rule = compiled.Rules[rulebook.Regular[i]];
             var power = rule.Power!;
-            if (power.IsIdle(scene) || !sittings.Meets(power.Holder))
+            if (!sittings.Meets(power.Holder) || power.IsIdle(scene))
                 continue;
             renewals.Assemble(power.Holder.Index);
             var setter = agenda.Setter(power.Holder.Index, Item);

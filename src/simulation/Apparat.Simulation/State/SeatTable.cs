@@ -23,6 +23,11 @@ internal sealed class SeatTable(CompiledScenario compiled, ChangeCounters revisi
         .. compiled.Parts.Select((parts, organ) => parts.Aggregate(Bit(organ), (bits, p) => bits | Bit(p))),
     ];
 
+    private readonly (double Rank, ulong Bit, bool IsOffice)[] _ofSeat =
+    [
+        .. compiled.SeatOrgan.Select(organ => (compiled.Rank[organ], Bit(organ), compiled.Organs[organ].IsOffice)),
+    ];
+
     // What each further seat adds to a person's rank, as a part of its value.
     private double _furtherSeats;
 
@@ -38,7 +43,7 @@ internal sealed class SeatTable(CompiledScenario compiled, ChangeCounters revisi
     /// <summary>Empty seats of each organ.</summary>
     public ReadOnlySpan<int> Vacant => _vacant;
 
-    /// <summary>The rank of each person: see <see cref="RankOf(int)"/>.</summary>
+    /// <summary>The rank of each person: that of their best seat, and a part of the others.</summary>
     public ReadOnlySpan<double> Rank => _rank;
 
     /// <summary>The seats a person holds, in the order in which they took them.</summary>
@@ -108,7 +113,7 @@ internal sealed class SeatTable(CompiledScenario compiled, ChangeCounters revisi
     public bool Sits(int person, int organ) =>
         (_bitsOfPerson[person] & _bitsOfOrgan[organ]) != 0 && (_bitsOfOrgan.Length <= 64 || HasSeatIn(person, organ));
 
-    private static ulong Bit(int organ) => 1UL << (organ % 64);
+    private static ulong Bit(int organ) => 1UL << (organ & 63);
 
     private bool HasSeatIn(int person, int organ)
     {
@@ -151,18 +156,6 @@ internal sealed class SeatTable(CompiledScenario compiled, ChangeCounters revisi
     /// <summary>The holder of an office, or of the office that heads a body, whether they can act or not; -1 if none.</summary>
     public int HolderOf(int organ) => OfficeOf(organ) is >= 0 and var office ? _holder[compiled.SeatOffset[office]] : -1;
 
-    /// <summary>The value of a person's best seat, and as much of the others as counts.</summary>
-    public double RankOf(int person)
-    {
-        var (best, all) = (0.0, 0.0);
-        foreach (var seat in Of(person))
-        {
-            best = double.MaxNative(best, compiled.Rank[compiled.SeatOrgan[seat]]);
-            all += compiled.Rank[compiled.SeatOrgan[seat]];
-        }
-        return RankOf(best, all);
-    }
-
     /// <summary>The rank of somebody whose best seat has one value and all of whose seats have another together.</summary>
     public double RankOf(double best, double all) => best + (_furtherSeats * (all - best));
 
@@ -171,13 +164,16 @@ internal sealed class SeatTable(CompiledScenario compiled, ChangeCounters revisi
 
     private void HolderChanged(int person, int seat)
     {
-        _rank[person] = RankOf(person);
-        _bitsOfPerson[person] = 0;
+        var (best, all, bits) = (0.0, 0.0, 0UL);
         foreach (var held in Of(person))
-            _bitsOfPerson[person] |= Bit(compiled.SeatOrgan[held]);
+        {
+            var (rank, bit, _) = _ofSeat[held];
+            (best, all, bits) = (double.MaxNative(best, rank), all + rank, bits | bit);
+        }
+        (_rank[person], _bitsOfPerson[person]) = (RankOf(best, all), bits);
         if (compiled.HeadNumber(new(person)) >= 0)
             revision.LeadersChanged();
-        else if (compiled.Organs[compiled.SeatOrgan[seat]].IsOffice)
+        else if (_ofSeat[seat].IsOffice)
             revision.PowersChanged();
         else
             revision.SeatingChanged();
