@@ -96,9 +96,12 @@ await visit(program, async (page, { press }) => {
   ]) {
     await page.goto(`${program.address}#page=explain${part}`);
     await page.getByLabel(label).fill("When was Beria executed?");
-    await page.route("**/call", (call) => call.fulfill({ body: '{"problem":"It did not load."}\n' }), { times: 1 });
+    await page.route("**/call", (call) =>
+      call.request().postData().includes("Beria") ? call.fulfill({ body: '{"problem":"It did not load."}\n' }) : call.fallback(),
+    );
     await press(button);
     await page.getByText("It did not load.").waitFor();
+    await page.unroute("**/call");
     await press(button);
     await page.locator(".on-record", { hasText: "23 December 1953" }).waitFor();
   }

@@ -1,9 +1,9 @@
 // The engine comes in parts. A first visit downloads what it needs, and after a second one all of it works offline.
 import assert from "node:assert/strict";
-import { onWebHost, rowingClub, visit } from "./visitor.mjs";
+import { onWebHost, projectFile, rowingClub, visit } from "./visitor.mjs";
 
 const host = await onWebHost();
-const parts = () => [...new Set(host.sent.flatMap(({ path }) => /engine-([a-z]+)/.exec(path)?.[1] ?? []))].sort();
+const parts = ({ sent } = host) => [...new Set(sent.flatMap(({ path }) => /engine-([a-z]+)/.exec(path)?.[1] ?? []))].sort();
 await visit(host, async (page, { drop, rules, press, kept }) => {
   // Somebody who only reads the home page downloads no engine.
   await page.waitForLoadState("networkidle");
@@ -36,6 +36,16 @@ await visit(host, async (page, { drop, rules, press, kept }) => {
   await page.getByRole("link", { name: "Recount votes" }).click();
   await press("See an example");
   await page.locator(".verdict", { hasText: "appointed by Howard" }).waitFor();
+});
+
+// A part that is missing makes the engine start again, and read the record twice.
+const school = await onWebHost();
+await visit(school, async (page, { press }) => {
+  await page.evaluate(() => (location.hash = "page=explain&part=essay"));
+  await page.locator(".essay-input textarea").fill(projectFile("tests/Cases/essay.txt").toString());
+  await press("Check this text");
+  await page.locator(".essay-summary").waitFor();
+  assert.deepEqual(parts(school), ["core", "explanation", "history"]);
 });
 
 // A letter with its accent as a second character needs the tables of Unicode, which are not in the core.

@@ -8,6 +8,7 @@ internal static class Nearest
     {
         var most = Math.Max(1, text.Length / 3);
         return candidates
+            .Where(c => Math.Abs(c.Length - text.Length) <= most)
             .Distinct()
             .Select(c => (Candidate: c, Edits: Edits(text, c)))
             .Where(x => x.Edits <= most)

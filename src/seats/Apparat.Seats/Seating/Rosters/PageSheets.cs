@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Apparat.Seats;
 
 /// <summary>The lists of members in a web page, a Markdown or Word file, or plain text: its tables, and those in its running text.</summary>
@@ -12,7 +14,7 @@ internal static class PageSheets
     public static List<RawSheet>? In(TableInputFile file, TableLoader loader)
     {
         if (file.HasEnding(".docx"))
-            return Lists(file, WordPageReader.Read(file, loader), loader);
+            return InWord(file, loader);
         if (
             !(MayBePage(file) || file.HasEnding(""))
             || loader.IsWorkbook(file)
@@ -31,6 +33,10 @@ internal static class PageSheets
         var isAPage = isMarkdown || page.Tables.Count > 0 || sheets.Exists(HasAppointers) || IsProse(text);
         return isAPage || loader.Diagnostics.HasErrors ? sheets : null;
     }
+
+    // A browser would otherwise load the libraries for Word with every plain table, and start its engine again for them.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static List<RawSheet> InWord(TableInputFile file, TableLoader loader) => Lists(file, WordPageReader.Read(file, loader), loader);
 
     // It has sentences, and most of its lines do not have the same number of cells.
     private static bool IsProse(string text)

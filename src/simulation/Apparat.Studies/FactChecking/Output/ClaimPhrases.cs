@@ -83,10 +83,7 @@ internal static class ClaimPhrases
 
     /// <summary>A fact with its date, but without its note and source.</summary>
     public static string InASentence(RecordedFact fact) =>
-        fact.When is not { } when
-        || Enumerable
-            .Range(when.From.Year, when.Until.Year - when.From.Year + 1)
-            .Any(year => fact.Text.Contains($"{year}", StringComparison.Ordinal))
+        fact.When is not { } when || NamesYearOf(when, fact.Text)
             ? $"{Writing.Capital(fact.Text).TrimEnd('.')}."
             : $"{Writing.Capital(fact.Text).TrimEnd('.')} ({DaysOf(fact)}).";
 
@@ -115,5 +112,21 @@ internal static class ClaimPhrases
                     ? ""
                     : $" The other {models} {(models == 1 ? "is" : "are")} about how something worked, which only the model can test."
             );
+    }
+
+    private static bool NamesYearOf(Stretch days, string text)
+    {
+        var digits = Invariant($"{days.From.Year}").Length;
+        for (var at = 0; at + digits <= text.Length; at++)
+        {
+            if (
+                char.IsAsciiDigit(text[at])
+                && int.TryParse(text.AsSpan(at, digits), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
+                && year >= days.From.Year
+                && year <= days.Until.Year
+            )
+                return true;
+        }
+        return false;
     }
 }

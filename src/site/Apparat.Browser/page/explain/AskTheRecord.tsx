@@ -9,6 +9,15 @@ import { Passages } from "./Passages";
 
 export const longestLine = 300;
 
+let isWarm = false;
+
+/** The engine reads the record while the visitor types their first question. */
+function warmUp() {
+  if (isWarm) return;
+  isWarm = true;
+  askShipped("askRecord", { scenario, line: "Who?" }, unwatched).catch(() => (isWarm = false));
+}
+
 /** The box below the answer. Whatever is typed there is taken as a question. */
 export function AskTheRecord() {
   const [typed, setTyped] = useDraft("question to the record");
@@ -32,6 +41,7 @@ export function AskTheRecord() {
             value={typed}
             maxLength={longestLine}
             placeholder="Who proposed him in 1922?"
+            onFocus={warmUp}
             onInput={(e) => setTyped(e.currentTarget.value)}
           />
         </label>
