@@ -14,11 +14,12 @@ internal static class InputFile
     /// <summary>The same of what comes in by a stream.</summary>
     public static byte[] Read(Stream stream, int mostBytes = TextFile.MostBytes)
     {
-        using var bytes = new MemoryStream();
-        var buffer = new byte[1 << 16];
+        var expected = stream.CanSeek ? (int)Math.Clamp(stream.Length - stream.Position, 0, mostBytes) : 0;
+        using var bytes = new MemoryStream(expected);
+        Span<byte> buffer = stackalloc byte[1 << 14];
         for (int n; bytes.Length <= mostBytes && (n = stream.Read(buffer)) > 0; )
-            bytes.Write(buffer, 0, n);
-        return bytes.ToArray();
+            bytes.Write(buffer[..n]);
+        return bytes.Length == bytes.Capacity ? bytes.GetBuffer() : bytes.ToArray();
     }
 
     /// <summary>The same of a file that another program has open for writing, as Word does while it shows a document.</summary>

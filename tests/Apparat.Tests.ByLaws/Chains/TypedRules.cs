@@ -5,6 +5,8 @@ namespace Apparat.Tests;
 /// <summary>Rules as a newcomer types them into a file.</summary>
 internal static class TypedRules
 {
+    private static readonly RecentResultCache<ImportedDocument> Recent = new(32);
+
     /// <summary>Hundreds of texts, each with the end of its chain. Both readers were tuned on them.</summary>
     public static (string Name, string Ends, string Text)[] Invented =>
         field ??= [
@@ -27,8 +29,12 @@ internal static class TypedRules
         }
     }
 
+    /// <summary>Many tests give one text several sets of answers. What was learned of its sentences is then used again.</summary>
+    private static ImportedDocument Read(string text, string file) =>
+        Recent.Find($"{file}\n{text}") ?? Recent.Add($"{file}\n{text}", Import.Read(Encoding.UTF8.GetBytes(text), file));
+
     public static ByLawDocument Open(string text, string answers = "", string file = "rules.txt") =>
-        ByLawDocument.Of(Import.Read(Encoding.UTF8.GetBytes(text), file), new(new(2027, 1, 1)) { Law = "none" }, answers);
+        ByLawDocument.Of(Read(text, file), new(new(2027, 1, 1)) { Law = "none" }, answers);
 
     public static string Arrows(this ChainAnswer chain) =>
         string.Join("; ", chain.Links.Select(link => $"{link.From} {link.Does} {link.To}"));

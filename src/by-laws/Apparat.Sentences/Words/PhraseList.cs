@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using System.Runtime.InteropServices;
 
 namespace Apparat.Sentences;
 
@@ -15,7 +16,7 @@ internal sealed record FoundPhrase<T>(T Entry, int Start, int End, int Skipped, 
 /// <summary>The lists in <c>Phrases</c>. The build makes an enum of the entries of each.</summary>
 internal static class PhraseList
 {
-    private static readonly ConcurrentDictionary<string, string[]> Stemmed = new();
+    private static readonly ConcurrentDictionary<string, HashSet<string>> Stemmed = new();
 
     /// <summary>What questions and clauses are about.</summary>
     public static PhraseList<Subject> Subjects => field ??= new("thesaurus.txt", Subject.Find);
@@ -42,8 +43,8 @@ internal static class PhraseList
     public static PhraseList<TopicPhrase> Topics => field ??= new("topics.txt", TopicPhrase.Find);
 
     /// <summary>A word of a phrase as a text would have it. Most stand in many phrases, so each is cut once.</summary>
-    public static string[] StemsOf(string word) =>
-        Stemmed.GetOrAdd(word, own => Array.ConvertAll(StemTokenizer.Read(own), stem => stem.Symbol));
+    public static HashSet<string> StemsOf(string word) =>
+        Stemmed.GetOrAdd(word, own => [.. StemTokenizer.Read(own).Select(stem => stem.Symbol)]);
 }
 
 /// <summary>
@@ -57,13 +58,13 @@ internal sealed class PhraseList<T>
     private readonly Dictionary<T, HashSet<string>> _words = [];
     private readonly HashSet<T> _marked = [];
     private readonly T _idiom;
-    private readonly Dictionary<string, Phrase[]> _byFirstWord;
+    private readonly Dictionary<string, List<Phrase>> _byFirstWord = [];
 
     public PhraseList(string file, Func<string, T?> entryNamed, Dictionary<string, HashSet<string>>? sharedLists = null)
     {
         NamedWords = new(sharedLists ?? []);
         _idiom = entryNamed("idiom").GetValueOrDefault();
-        var phrases = new List<Phrase>();
+        var order = 0;
         foreach (var line in EmbeddedText.Entries(typeof(PhraseList), file))
         {
             var parts = line.Split(": ", 2);
@@ -75,19 +76,20 @@ internal sealed class PhraseList<T>
             foreach (var (side, texts) in parts[1].Split(" / ").Index())
             foreach (var text in texts.Split(", "))
             {
-                phrases.Add(new(entry, points, phrases.Count, IsEveryday: side > 0, new([new(name, "", text)], Spell)));
-                NamedWords.TryAdd(name, phrases[^1].Pattern.First!);
+                var phrase = new Phrase(entry, points, order++, IsEveryday: side > 0, new([new(name, "", text)], Spell));
+                var firstWords = FirstWordsOf(text, phrase.Pattern);
+                NamedWords.TryAdd(name, firstWords);
+                foreach (var word in firstWords)
+                    (CollectionsMarshal.GetValueRefOrAddDefault(_byFirstWord, word, out _) ??= []).Add(phrase);
             }
             _words.TryAdd(entry, NamedWords[name]);
         }
-        _byFirstWord = phrases
-            .SelectMany(p => p.Pattern.First!, (phrase, word) => (phrase, word))
-            .GroupBy(p => p.word, p => p.phrase)
-            .ToDictionary(same => same.Key, same => same.ToArray());
     }
 
     /// <summary>What each name in capitals stands for. Another list may share them.</summary>
     public Dictionary<string, HashSet<string>> NamedWords { get; }
+
+    public IEnumerable<TokenPattern> Patterns => _byFirstWord.Values.SelectMany(phrases => phrases, (_, phrase) => phrase.Pattern);
 
     public bool IsMarked(T entry) => _marked.Contains(entry);
 
@@ -149,12 +151,20 @@ internal sealed class PhraseList<T>
 
         void Try(string firstWord, int start)
         {
-            foreach (var phrase in _byFirstWord.TryGetValue(firstWord, out var phrases) ? phrases : [])
+            foreach (var phrase in CollectionsMarshal.AsSpan(_byFirstWord.GetValueOrDefault(firstWord)))
             {
                 if ((everyday || !phrase.IsEveryday) && phrase.Pattern.At(words, start) is { } match)
                     found.Add(new(phrase.Entry, start, match.End, match.End - start - match.Words.Length, phrase.Order, phrase.Points));
             }
         }
+    }
+
+    // Most phrases start with a plain word, and need no parsing until a text has that word.
+    private static HashSet<string> FirstWordsOf(string text, TokenPattern pattern)
+    {
+        var head = text.Split(' ', 2)[0];
+        var isPlain = head.All(char.IsAsciiLetterLower) && !text.Contains(" | ", StringComparison.Ordinal);
+        return isPlain ? PhraseList.StemsOf(head) : pattern.First!;
     }
 
     private IEnumerable<string> Spell(string word) =>

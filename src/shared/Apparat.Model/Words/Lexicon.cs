@@ -62,6 +62,10 @@ public sealed class Lexicon
     /// <summary>Every word, by family and then by name.</summary>
     public ImmutableArray<WordEntry> Entries { get; }
 
+    /// <summary>The words of behaviour that a scenario uses unless it chooses its own, each once.</summary>
+    internal WordEntry[] StandardBehaviour =>
+        field ??= [.. Entries.Where(e => Behaviour.Contains(e.Family) && e.IsStandard).DistinctBy(e => e.Type)];
+
     /// <summary>A lexicon of words that are listed already.</summary>
     public static Lexicon Of(IEnumerable<WordEntry> entries) => new(entries);
 

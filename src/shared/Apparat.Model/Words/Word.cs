@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
 
 namespace Apparat.Model;
 
@@ -10,12 +12,21 @@ public abstract record Word
     internal const DynamicallyAccessedMemberTypes Reflected =
         DynamicallyAccessedMemberTypes.PublicConstructors | DynamicallyAccessedMemberTypes.PublicProperties;
 
+    private static readonly ConcurrentDictionary<Type, PropertyInfo[]> ParameterProperties = new();
+
     /// <summary>The model parameters that belong to this word.</summary>
-    public virtual IEnumerable<Parameter> Parameters =>
-        GetType()
-            .GetProperties()
-            .Where(p => p.PropertyType == typeof(Parameter) && p.GetIndexParameters().Length == 0)
-            .Select(p => (Parameter)p.GetValue(this)!);
+    public virtual IEnumerable<Parameter> Parameters
+    {
+        get
+        {
+            if (!ParameterProperties.TryGetValue(GetType(), out var properties))
+                ParameterProperties[GetType()] = properties = Array.FindAll(GetType().GetProperties(), IsParameter);
+            return properties.Select(p => (Parameter)p.GetValue(this)!);
+
+            static bool IsParameter(PropertyInfo property) =>
+                property.PropertyType == typeof(Parameter) && property.GetIndexParameters().Length == 0;
+        }
+    }
 
     /// <summary>Whether this word of behaviour, given as a change, takes the place of another.</summary>
     public virtual bool Replaces(Word other) => other?.GetType() == GetType();

@@ -12,11 +12,16 @@ internal sealed class Weights
 {
     public const double Step = 1.0 / 128;
 
+    private const int BucketBits = 14;
+
     private readonly int _width;
     private readonly uint[] _keys;
     private readonly byte[][] _masks;
     private readonly byte[][] _zigzags;
     private readonly int[] _firstOfRow;
+
+    // Keys are hashes, so their highest bits leave only a few rows to search.
+    private readonly int[] _firstOfBucket = new int[(1 << BucketBits) + 1];
 
     private Weights(int width, uint[] keys, byte[][] masks, byte[][] zigzags)
     {
@@ -24,9 +29,12 @@ internal sealed class Weights
         for (int row = 0, next = 0; row < keys.Length; row++)
         {
             _firstOfRow[row] = next;
+            _firstOfBucket[BucketOf(keys[row]) + 1]++;
             foreach (var plane in masks)
                 next += BitOperations.PopCount(plane[row]);
         }
+        for (var bucket = 1; bucket < _firstOfBucket.Length; bucket++)
+            _firstOfBucket[bucket] += _firstOfBucket[bucket - 1];
     }
 
     public int Count => _keys.Length;
@@ -73,11 +81,14 @@ internal sealed class Weights
         var sums = new long[_width];
         foreach (var (key, value) in features.Items)
         {
-            if (Array.BinarySearch(_keys, key) is >= 0 and var row)
-                AddRow(row, (long)(value * Grain), sums);
+            var (first, end) = (_firstOfBucket[BucketOf(key)], _firstOfBucket[BucketOf(key) + 1]);
+            if (_keys.AsSpan(first..end).IndexOf(key) is >= 0 and var at)
+                AddRow(first + at, (long)(value * Grain), sums);
         }
         return Array.ConvertAll(sums, sum => sum * (Step / Grain));
     }
+
+    private static int BucketOf(uint key) => (int)(key >> (32 - BucketBits));
 
     private static byte[][] PlanesOf(int planes, uint[] numbers) =>
         [.. Enumerable.Range(0, planes).Select(plane => Array.ConvertAll(numbers, number => (byte)((number >> (8 * plane)) & 0xFF)))];

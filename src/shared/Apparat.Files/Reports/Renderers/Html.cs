@@ -8,7 +8,8 @@ namespace Apparat.Files;
 [InterpolatedStringHandler]
 internal sealed class Html(int literalLength, int formattedCount)
 {
-    private readonly StringBuilder _markup = new(literalLength + (16 * formattedCount));
+    // Strings and other markup. They are joined once, so that a page is not copied for each element around it.
+    private readonly List<object> _parts = new((2 * formattedCount) + Math.Min(1, literalLength));
 
     public static Html Of(Html markup) => markup;
 
@@ -31,15 +32,28 @@ internal sealed class Html(int literalLength, int formattedCount)
 
     public static Html? If(bool isWanted, Html markup) => isWanted ? markup : null;
 
-    public static Html Each<T>(IEnumerable<T> items, Func<T, Html?> draw) => Trusted(string.Concat(items.Select(draw)));
+    public static Html Each<T>(IEnumerable<T> items, Func<T, Html?> draw)
+    {
+        var html = new Html(0, 0);
+        foreach (var item in items)
+            html.AppendFormatted(draw(item));
+        return html;
+    }
 
-    public void AppendLiteral(string markup) => _markup.Append(markup);
+    public void AppendLiteral(string markup) => _parts.Add(markup);
 
-    public void AppendFormatted(Html? markup) => _markup.Append(markup?._markup);
+    public void AppendFormatted(Html? markup) => _parts.Add((object?)markup ?? "");
 
-    public void AppendFormatted(string? text) => _markup.Append(HtmlFragments.Text(text ?? ""));
+    public void AppendFormatted(string? text) => _parts.Add(HtmlFragments.Text(text ?? ""));
 
-    public void AppendFormatted(double number) => _markup.Append(number.ToString("0.##", CultureInfo.InvariantCulture));
+    public void AppendFormatted(double number) => _parts.Add(number.ToString("0.##", CultureInfo.InvariantCulture));
 
-    public override string ToString() => _markup.ToString();
+    public override string ToString() => AppendTo(new()).ToString();
+
+    private StringBuilder AppendTo(StringBuilder markup)
+    {
+        foreach (var part in _parts)
+            _ = part is Html inner ? inner.AppendTo(markup) : markup.Append((string)part);
+        return markup;
+    }
 }

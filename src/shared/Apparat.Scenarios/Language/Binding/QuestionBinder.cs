@@ -19,11 +19,7 @@ internal static partial class QuestionBinder
         var without = Read(node?["without"]);
         // A rule of alliances that is added takes the place of the standard one.
         var also = Read(node?["also"]);
-        var standard = context
-            .Lexicon.Entries.Where(e => e.IsStandard && families.Contains(e.Family))
-            .DistinctBy(e => e.Type)
-            .Select(e => (Word)e.Constructor.Invoke([]))
-            .Concat(Read(shipped?["sentences"]));
+        var standard = context.Lexicon.StandardBehaviour.Select(e => (Word)e.Constructor.Invoke([])).Concat(Read(shipped?["sentences"]));
         return
         [
             .. standard.Where(w =>

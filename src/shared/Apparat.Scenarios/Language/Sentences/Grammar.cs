@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 
@@ -55,13 +56,13 @@ internal sealed class Grammar
 
     private static Grammar For(Lexicon lexicon, DeclaredNames names, Type[] families, bool english)
     {
-        var (byType, takes) = Templates.GetValue(lexicon, l => new(l)).Of(english);
-        var heads = byType.Where(e => Array.Exists(families, f => f.IsAssignableFrom(e.Key))).SelectMany(e => e.Value);
+        var templates = Templates.GetValue(lexicon, l => new(l));
+        var (byType, takes) = templates.Of(english);
         var rules = new Lazy<Grammar>(() => For(lexicon, names, RuleFamilies));
         var slots = new SlotValueSyntax(names, (text, start) => (rules.Value.Read(text[start..], null, 0) as Rule, text.Length));
         var isOfRules = RuleFamilies.All(families.Contains);
         return new(
-            [.. heads],
+            templates.Heads(families, english),
             byType,
             takes,
             slots,
@@ -581,6 +582,8 @@ internal sealed class Grammar
 
     private sealed class TemplateCache(Lexicon lexicon)
     {
+        private readonly ConcurrentDictionary<string, ParsedTemplate[]> _heads = new();
+
         private readonly Lazy<(Dictionary<Type, ImmutableArray<ParsedTemplate>>, Dictionary<Type, ImmutableArray<Type>>)> _canonical = new(
             () =>
                 Taken(lexicon, english: false)
@@ -592,5 +595,12 @@ internal sealed class Grammar
 
         public (Dictionary<Type, ImmutableArray<ParsedTemplate>> ByType, Dictionary<Type, ImmutableArray<Type>> Takes) Of(bool english) =>
             english ? _english.Value : _canonical.Value;
+
+        public ImmutableArray<ParsedTemplate> Heads(Type[] families, bool english) =>
+            [
+                .. _heads.GetOrAdd($"{english} {string.Join<Type>(' ', families)}", _ =>
+                    [.. Of(english).ByType.Where(e => Array.Exists(families, f => f.IsAssignableFrom(e.Key))).SelectMany(e => e.Value)]
+                ),
+            ];
     }
 }

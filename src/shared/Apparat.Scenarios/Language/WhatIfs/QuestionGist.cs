@@ -33,9 +33,17 @@ internal sealed record QuestionGist(string[] Stems, int Negations)
         select ($"{verb} {doing}", $"not {doing}"),
     ];
 
+    private static readonly (string Words, string Means)[] PaddedIdioms = Array.ConvertAll(Idioms, idiom =>
+        ($" {idiom.Words} ", $" {idiom.Means} ")
+    );
+
     public static QuestionGist Of(string text)
     {
-        var words = WordsOf(Idioms.Aggregate($" {string.Join(' ', WordsOf(text))} ", (t, i) => t.Replace($" {i.Words} ", $" {i.Means} ")));
+        var words = WordsOf(text);
+        if (words.Length > 1)
+            words = WordsOf(
+                PaddedIdioms.Aggregate($" {string.Join(' ', words)} ", (sofar, idiom) => sofar.Replace(idiom.Words, idiom.Means))
+            );
         return new([.. words.Where(w => !Fillers.Contains(w) && !Negating.Contains(w)).Select(Stem)], words.Count(Negating.Contains));
     }
 
