@@ -127,13 +127,12 @@ internal sealed class CardsCommand(Terminal terminal)
                         parse.GetValue(fresh) || parse.GetValue(save)
                             ? null
                             : await SavedCards.Find(studied, scenario, terminal.Say, cancel);
-                    isSaved =
-                        saved is { IsComplete: true }
-                        && (saved.Seed, saved.Runs) == (parse.GetValue(seed), parse.GetValue(runs))
-                        && settings.All(on => saved[on] is not null);
-                    answer = isSaved
-                        ? saved!
-                        : await Cards.Play(
+                    var isOfTheseRuns =
+                        saved is { IsComplete: true } && (saved.Seed, saved.Runs) == (parse.GetValue(seed), parse.GetValue(runs));
+                    saved = isOfTheseRuns ? saved!.Only(settings, late: page is not null) : null;
+                    isSaved = saved is not null;
+                    answer = saved
+                        ?? await Cards.Play(
                             scenario,
                             settings,
                             page is not null,

@@ -96,6 +96,8 @@ internal sealed class AmendCommand(Terminal terminal)
                     terminal.Write(ToJson(scenario, report));
                 else if (printsAnswers)
                     terminal.Data(answers.IsEmpty ? $"{scenario.Name}: lint finds nothing to fix.\n" : ToText(report.Rest));
+                else if (answers.Any(answer => answer is { IsCutShort: true, Remedies.IsEmpty: true }))
+                    terminal.Say("For some weak points, the search for other changes was cut short. To see what it tried, add --most 2.");
                 if (parse.GetValue(output) is { } written)
                     Write(scenario, answers, parse.GetValue(pick), written, parse.GetValue(force));
                 return Task.FromResult(

@@ -110,6 +110,9 @@ internal sealed class Claims
     /// <exception cref="ScenarioException">Their table has errors.</exception>
     internal static ImmutableArray<VoteEntry> VotesOf(Scenario scenario, Func<string, byte[]?> open)
     {
+        // Without a ledger, the table may be one for "apparat responsible", which has other columns.
+        if (!LedgerFiles.Any(file => open(file) is not null))
+            return [];
         var context = new BindingContext(Words.Of(scenario), new(), open);
         foreach (var source in scenario.Sources)
             context.Sources[source.Key] = source;

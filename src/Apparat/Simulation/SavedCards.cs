@@ -19,7 +19,7 @@ internal static class SavedCards
             if (JsonNode.Parse(text) is JsonObject json && json["scenario_digest"]?.ToString() == scenario.Digest)
                 return await Cards.Read(text, scenario);
         }
-        catch (Exception e) when (e is JsonException or ResultException)
+        catch (Exception e) when (e is JsonException or ArgumentException or ResultException)
         {
             // A damaged table needs the same repair as an old one.
         }
@@ -31,9 +31,9 @@ internal static class SavedCards
     public static async Task<RunOutcomes?> RunsOf(string name, EnsemblePlan plan, CancellationToken cancel) =>
         PrecomputedResults.Read(name) is { } saved
         && saved.Seed == plan.Seed
-        && saved.Versions.GetValueOrDefault(plan.WorldName) is { } runs
-        && runs.Fates.Length == plan.Numbers.Length
         && await saved.Holds(plan.Scenario, fit: null, [plan], cancel)
+        && saved.Versions[plan.WorldName] is var runs
+        && runs.Fates.Length == plan.Numbers.Length
             ? runs
             : null;
 }

@@ -54,6 +54,18 @@ public sealed class AdmissionFacts
     }
 
     [Fact]
+    public void The_holder_of_an_office_admits_also_in_months_in_which_no_body_meets()
+    {
+        var monthly = Association.With("P2: Chair admits Members", set: ("applying", 0.05));
+        var organs = monthly.Charter.Organs;
+        var yearly = monthly with { Charter = new(organs.SetItem(1, organs[1] with { Meets = organs[0].Meets }), monthly.Charter.Clauses) };
+
+        var joinings = Told(yearly).SelectMany(run => run).Where(e => e.Kind == TraceKind.Joined);
+
+        Assert.True(joinings.DistinctBy(e => e.Turn.Index % 12).Count() > 2);
+    }
+
+    [Fact]
     public void Those_admitted_lean_to_whoever_had_them_admitted_as_far_as_they_defer_and_else_as_members_do()
     {
         var w = Stage.FirstDay(Waiting(""));

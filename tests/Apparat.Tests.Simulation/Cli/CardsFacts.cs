@@ -105,6 +105,20 @@ public sealed class CardsFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task Two_saved_cards_compare_as_simulated_ones_do()
+    {
+        var small = Small();
+        await Run("cards", small, "--runs", Runs, "--html", Path("a.html"), "--save");
+        var cards = ScenarioFile.Load(small).Cards;
+        string[] asked = ["cards", small, "--runs", Runs, "--compare", cards[0].Name, cards[1].Name, "--json"];
+
+        var (saved, fresh) = (await Run(asked), await Run([.. asked, "--fresh"]));
+
+        Assert.Contains(PrecomputedResults.Origin, saved.Error, StringComparison.Ordinal);
+        Assert.Equal(fresh.Out, saved.Out);
+    }
+
+    [Fact]
     public async Task The_shipped_cards_are_up_to_date()
     {
         var said = await Run("cards", "stalin", "--compare", "The party machine", "Rivals' mistakes");

@@ -18,7 +18,7 @@ internal sealed class RegularBusiness(
 
     public void Run()
     {
-        if (clock.IsReplaying || !sittings.AnyMeets)
+        if (clock.IsReplaying)
             return;
         for (var i = 0; i < rulebook.Regular.Length; i++)
         {

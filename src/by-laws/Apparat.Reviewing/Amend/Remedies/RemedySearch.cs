@@ -15,7 +15,7 @@ internal static class RemedySearch
     private static readonly ImmutableHashSet<string> Compared = ["loop_gain", "capture_cost"];
     private static readonly ImmutableHashSet<string> GainOnly = ["loop_gain"];
 
-    // A trial takes as long as the charter is long, so a budget counts the holds that all trials against one finding read.
+    // A trial takes as long as the charter is long, so a budget counts the holds that the trials of one search read.
     private const int UsualBudget = 150_000;
     private const int BudgetForNamedFinding = 2_000_000;
 

@@ -136,6 +136,30 @@ public sealed record CardTable : IAnswer
     /// <summary>The passports of single cards.</summary>
     public IEnumerable<Passport> PassportsOfCards => Named(Enumerable.Range(0, Cards.Length).Select(c => new[] { c }));
 
+    /// <summary>The table that a study of fewer settings gives; null if it lacks one of them.</summary>
+    /// <param name="wanted">The settings.</param>
+    /// <param name="late">Whether cards are also taken away only from the later day.</param>
+    internal CardTable? Only(ImmutableArray<int> wanted, bool late)
+    {
+        if (wanted.Any(on => this[on] is null))
+            return null;
+        var effects = Effects.Where(effect => HasBoth(effect.Card)).Select(effect => late ? effect : effect with { Late = null }).ToList();
+        var pairs = Pairs.Where(pair => HasBoth(pair.First) && HasBoth(pair.Second)).ToList();
+        string[] kinds = late ? [Off, Alone, Late] : [Off, Alone];
+        var compared = effects.Select(effect => new[] { effect.Card }).Concat(pairs.Select(pair => new[] { pair.First, pair.Second }));
+        var names = compared.SelectMany(_ => kinds, (cards, how) => NameOf(Scenario, cards, how)).ToHashSet();
+        return this with
+        {
+            Settings = Settings.RemoveAll(setting => !wanted.Contains(setting.On)),
+            Effects = [.. effects],
+            Pairs = [.. pairs],
+            Passports = Passports.RemoveAll(passport => !names.Contains(passport.Comparison)),
+            LateHeadline = late ? LateHeadline : null,
+        };
+
+        bool HasBoth(int card) => wanted.Contains(AllOn & ~(1 << card)) && wanted.Contains(1 << card);
+    }
+
     // Saved tables know their comparisons by these names.
     internal const string Off = "taken away";
     internal const string Alone = "alone in play";
