@@ -186,7 +186,8 @@ public sealed class CiGuideFacts : AtTheConsole
             (ExitCode.Findings, ExitCode.Done),
             ((await RunWith(After("  args: ", hook))).Code, (await RunWith(After("        args: ", Guide))).Code)
         );
-        Assert.Matches(@"^v\d+\.\d+\.\d+$", After("    rev: ", Guide));
+        // A branch would move under the user, and a copy of the repository may have no tags.
+        Assert.Matches("^[0-9a-f]{40}$", After("    rev: ", Guide));
 
         Task<Said> RunWith(string args) =>
             Try($"{After("  entry: ", hook)} {args.Trim('[', ']').Replace(",", "", StringComparison.Ordinal)}");
