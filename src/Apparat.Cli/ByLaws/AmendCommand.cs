@@ -79,25 +79,22 @@ internal sealed class AmendCommand(Terminal terminal)
                     terminal.Say(
                         $"These rules likely have a circle. Apparat offers a worksheet against it once you have checked the clauses: apparat control {file.Document(parse)}"
                     );
-                var printsAnswers = !parse.GetValue(json) && (wantsSearch || byLaws is null);
                 if (!wantsSearch && byLaws is not null)
-                    PrintMotions(byLaws, id, file.Document(parse)!, cancel);
+                    return Task.FromResult(PrintMotions(byLaws, id, file.Document(parse)!, cancel));
                 var gap = "";
                 var report = RemedySearch.Report(
                     scenario,
                     id,
                     goal,
                     parse.GetValue(most),
-                    onAnswer: printsAnswers ? Print : null,
+                    onAnswer: parse.GetValue(json) ? null : Print,
                     cancel: cancel
                 );
                 var answers = report.Answers;
                 if (parse.GetValue(json))
                     terminal.Write(ToJson(scenario, report));
-                else if (printsAnswers)
+                else
                     terminal.Data(answers.IsEmpty ? $"{scenario.Name}: lint finds nothing to fix.\n" : ToText(report.Rest));
-                else if (answers.Any(answer => answer is { IsCutShort: true, Remedies.IsEmpty: true }))
-                    terminal.Say("For some weak points, the search for other changes was cut short. To see what it tried, add --most 2.");
                 if (parse.GetValue(output) is { } written)
                     Write(scenario, answers, parse.GetValue(pick), written, parse.GetValue(force));
                 return Task.FromResult(
@@ -137,7 +134,7 @@ internal sealed class AmendCommand(Terminal terminal)
     }
 
     // The changes of a scenario mean nothing to those who know only their by-laws.
-    private void PrintMotions(ByLawDocument byLaws, string? finding, string document, CancellationToken cancel)
+    private int PrintMotions(ByLawDocument byLaws, string? finding, string document, CancellationToken cancel)
     {
         var review = byLaws.ReviewWithMotions(cancel);
         if (finding is not null)
@@ -149,6 +146,8 @@ internal sealed class AmendCommand(Terminal terminal)
         terminal.Prose(ReviewText.Motions(review).TrimStart('\n') is [_, ..] motions ? motions : "Apparat has no motion to offer.\n");
         if (review.WithMotions is not [])
             terminal.Say($"To save the motions for Word: apparat lint {document} --motions");
+        var lacksMotion = review.WarningsOfOpening.Concat(review.WeakPoints).Any(point => point.WhyNoMotion.Length > 0);
+        return lacksMotion ? ExitCode.Findings : ExitCode.Done;
 
         bool IsMeant(Finding one) => one.Rule.Id.Equals(finding, StringComparison.OrdinalIgnoreCase) || one.Fingerprint == finding;
     }

@@ -64,8 +64,10 @@ public sealed class CureCommandFacts : AtTheConsole
         var rules =
             "1. The members elect the Board.\n\n2. The Board may amend these rules by a majority.\n\n3. The members meet every year at the annual general meeting.";
 
-        var said = Words(await Run("amend", Write("rules.txt", rules), "--finding", "CAP007"));
+        var run = await Run("amend", Write("rules.txt", rules), "--finding", "CAP007");
 
+        var said = Words(run);
+        Assert.Equal(ExitCode.Done, run.Code);
         Assert.Matches("^Motion 1, against: .* That the rules be amended in clause 2", said);
         Assert.DoesNotMatch("strike 2|cannot amend|loop strength|Motion 2", said);
     }
