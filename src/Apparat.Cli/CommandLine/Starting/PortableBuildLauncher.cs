@@ -21,7 +21,11 @@ internal static class PortableBuildLauncher
             return;
         var isToProfile = IsLongJob(args) && Environment.GetEnvironmentVariable(Profiling) is null;
         if (isToProfile)
+        {
             _ = SetVariable(Profiling, "1", overwrite: 0);
+            // 512 calls, which .NET reads as a hexadecimal number. What a run calls once gets there, and what reads the scenario does not.
+            _ = SetVariable("DOTNET_TC_CallCountThreshold", "200", overwrite: 0);
+        }
         var isNeeded = !VocabularyPluginOption.CanLoad && (ValueOf("--words", args) ?? ValueOf("--cluster", args)) is not null;
         if ((isToProfile || isNeeded) && Locate() is [var file, ..] program)
             _ = Execute(file, [.. program, .. args, null]);
