@@ -1,8 +1,8 @@
 // Prints docs/speed.md for the tool as a release installs it and as a clone does. Leave the computer alone meanwhile.
-// Usage: node bench/speed.mjs FROM-RELEASE FROM-CLONE [EARLIER]. Build the first two from the commit that is checked out.
-// With an earlier version, installed from a clone, the ratios to it go to standard error.
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+// Usage: node bench/speed.mjs FROM-RELEASE FROM-CLONE [EARLIER-RELEASE EARLIER-CLONE]. Build the first two from the commit that is
+// checked out. With an earlier version, the ratios of processor time go to standard error. It needs Bash.
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { twentyPages } from "../tests/pages/site/twenty-pages.mjs";
@@ -15,7 +15,17 @@ const lines = (count, line) => Array.from({ length: count }, (_, i) => `${line(i
 const day = (vote) => new Date(Date.UTC(2000, 0, 1 + vote / 2)).toISOString().slice(0, 10);
 const ballots = (vote) =>
   lines(100, (m) => `Motion ${vote},${day(vote)},Member ${m},Party ${m % 4},${(vote + m * m) % 7 < 4 ? "Yes" : "No"}`);
+const charter = (bodies, appointedBy) =>
+  `scenario: bodies\nfrom: 2026-01-01\nuntil: 2026-12-31\nbodies:\n${lines(bodies, (i) => `  Body ${i}: {seats: 5, term: 3 years}`)}` +
+  `clauses:\n${lines(bodies, (i) =>
+    appointedBy(i)
+      .map((other) => `  ${i}-${other}: Body ${i} appoints Body ${other}`)
+      .join("\n"),
+  )}`;
 const inputs = {
+  "three.txt": "A Board of seven runs the Society. The Chair appoints the Board. The Board elects the Chair.\n",
+  "eight.yaml": charter(8, (i) => [...Array(8).keys()].filter((other) => other !== i)),
+  "ring.yaml": charter(44, (i) => [(i + 1) % 44]),
   "rules.md": twentyPages(),
   "door.csv": `name,present\n${lines(10_000, (i) => `Owner ${i},${i % 2 ? "yes" : "no"}`)}`,
   "board.csv": `Name,Appointed by,Term ends\n${lines(5_000, (i) => `Member ${i},Chair ${i % 3},${2030 + (i % 9)}-06-30`)}`,
@@ -26,6 +36,7 @@ for (const [name, text] of Object.entries(inputs)) writeFileSync(join(cwd, name)
 
 const flagship = "history/bolshevik-party";
 const jobs = [
+  { command: "lint three.txt --fail-on never" },
   { command: "lint rules.md --fail-on never" },
   { command: "rules rules.md" },
   { command: 'ask rules.md "How do we amend?"' },
@@ -35,33 +46,45 @@ const jobs = [
     command: "meeting rules.md --members 60 --present 30 --decision amend --for 18 --against 6",
     after: 'meeting rules.md --confirm quorum --confirm "amend=two thirds of those present"',
   },
+  { command: "amend eight.yaml", times: 3, isCompared: false },
+  { command: "amend ring.yaml", times: 3, isCompared: false },
   { command: "seats board.csv" },
   { command: `explain ${flagship}` },
   { command: `tell ${flagship}` },
+  { command: `cards ${flagship}`, times: 3, isCompared: false },
   { command: `claims ${flagship} --essay essay.txt` },
   { command: "recount votes/high-court-of-australia" },
   { command: 'recount million.csv --by "Party 1"', times: 3 },
   { command: `run ${flagship} --runs 1000 --threads 1 --no-files`, times: 3 },
   { command: "run known-answers/moran-board --runs 10000 --threads 1 --no-files", times: 3 },
+  { command: "run governance/annual-board --runs 10000 --threads 1 --no-files", times: 3 },
 ];
 
 function seconds(program, { command, after }) {
-  for (const made of ["store", "out", "rules.answers.yaml"]) rmSync(join(cwd, made), { recursive: true, force: true });
-  const run = (words) => execFileSync("sh", ["-c", `APPARAT_STORE=store "$0" ${words} `, program], { cwd, stdio: "pipe" });
+  for (const made of readdirSync(cwd).filter((name) => !(name in inputs))) rmSync(join(cwd, made), { recursive: true });
+  const run = (words) => {
+    const script = `TIMEFORMAT='%R %U %S'; time APPARAT_STORE=store "$0" ${words} >/dev/null`;
+    const { status, stderr } = spawnSync("bash", ["-c", script, program], { cwd, encoding: "utf8" });
+    // 1 only says that there are findings.
+    if (status !== 0 && status !== 1) throw new Error(stderr);
+    return stderr.trim().split("\n").at(-1).split(" ").map(Number);
+  };
   if (after) run(after);
-  const start = performance.now();
-  run(command);
-  return (performance.now() - start) / 1000;
+  const [clock, user, system] = run(command);
+  return { clock, processor: user + system };
 }
 
 const shown = (time) => (time < 0.05 ? "under 0.1" : time.toFixed(1));
 
 // The programs take turns, since a shared computer changes its pace.
 function row(job) {
-  const { command, after, times = 7 } = job;
-  const rounds = Array.from({ length: times }, () => programs.map((program) => seconds(program, job)));
-  const [release, clone, earlier] = programs.map((_, p) => rounds.map((round) => round[p]).sort((a, b) => a - b)[times >> 1]);
-  if (earlier) console.error(`${command}: ${(clone / earlier).toFixed(2)} of ${earlier.toFixed(1)} s`);
+  const { command, after, times = 7, isCompared = true } = job;
+  const timed = isCompared ? programs : programs.slice(0, 2);
+  const rounds = Array.from({ length: times }, () => timed.map((program) => seconds(program, job)));
+  const median = (of) => rounds.map(of).sort((a, b) => a - b)[times >> 1];
+  const [release, clone] = [0, 1].map((p) => median((round) => round[p].clock));
+  const ratio = (p) => median((round) => round[p].processor / round[p + 2].processor).toFixed(2);
+  if (timed.length === 4) console.error(`${ratio(0)} from a release, ${ratio(1)} from a clone: ${command}`);
   return `| \`${command}\`${after ? ", with saved rules" : ""} | ${shown(release)} | ${shown(clone)} |`;
 }
 
@@ -75,6 +98,6 @@ Seconds by the clock, for version ${version} (commit ${commit}), [installed](ins
 | --- | ---: | ---: |
 ${jobs.map(row).join("\n")}
 
-The inputs are made up: by-laws of 20 pages, lists of 10,000 members and of 5,000 seats, an essay of 1,500 words, and a million ballots. [The site, clusters and the limits](development/performance.md) have their own page. This one is written by:
+The inputs are made up: by-laws of 20 pages, eight bodies that all appoint one another, a ring of 44, lists of 10,000 members and of 5,000 seats, an essay of 1,500 words, and a million ballots. [The site, clusters and the limits](development/performance.md) have their own page. This one is written by:
 
     node bench/speed.mjs out/from-release/apparat out/from-clone/apparat >docs/speed.md`);
