@@ -56,8 +56,7 @@ internal sealed class SavedPicture(string name, MachineWatcher watcher)
             ["run"] = JsonSerializer.SerializeToNode(watcher.Record(version, run), PictureJson.Default.RunRecord),
         };
 
-    private RealEvent[] Real(Recount? votes) =>
-        RealEvent.Of(Machine, votes, votes is null ? [] : Claims.VotesOf(Machine.Scenario, LoadedScenario.FilesBeside(name)));
+    private RealEvent[] Real(Recount? votes) => RealEvent.Of(Machine, votes, LoadedScenario.FilesBeside(name));
 
     private static Html Markup(WatchView view) => MovingPicture.Saved(JsonSerializer.Serialize(view, CallJson.Default.WatchView));
 }

@@ -44,7 +44,7 @@ public sealed class RunRecordFacts
         const string Name = "history/bolshevik-party";
         var machine = Machine.Of(ScenarioFile.Load(Name))!;
 
-        var real = RealEvent.Of(machine, Apparat.Recount.Of(Name, machine.Scenario), Claims.Load(Name).Record.Votes);
+        var real = RealEvent.Of(machine, Apparat.Recount.Of(Name, machine.Scenario), LoadedScenario.FilesBeside(Name));
 
         var congress = Assert.Single(real, one => machine.Stage.Months[one.Month].Id == "1925-12");
         Assert.Equal(("559 to 65", "Party Congress"), (congress.Tally, machine.Stage.Bodies[congress.Body!.Value].Name));

@@ -81,8 +81,10 @@ internal sealed record PrecomputedResults(
         try
         {
             var saved = JsonSerializer.Deserialize(bytes, PrecomputedResultsJson.Default.PrecomputedResults);
-            if (saved is null || JsonChecksum.Matches(bytes))
-                return saved is null ? null : saved with { IsIntact = true };
+            if (saved is null)
+                return null;
+            if (JsonChecksum.Matches(bytes))
+                return saved with { IsIntact = true };
             // What is damaged must show now, and not halfway through an answer.
             _ = saved.Tables(hasSections: true);
             return saved with { Versions = SavedOutcomes.Of(saved.Versions) };

@@ -10,9 +10,9 @@ internal sealed record ToldRun(Scenario Scenario, Amendment? Change, ChronicleSt
 {
     private EnsemblePlan Plan => Start.Plan;
 
-    private MachineInOneRun? Machine => field ??= MachineInOneRun.Of(Plan.World);
+    private WatchedRun Watched => field ??= WatchedRun.Of(Plan, Start.Run);
 
-    private Trace WithReasons => field ??= Histories.TellObserved(Plan.World, Plan.Seed, Start.Run, Machine);
+    private Trace WithReasons => Watched.Trace;
 
     private Trace WithMotives => field ??= Histories.TellWithMotives(Plan.World, Plan.Seed, Start.Run);
 
@@ -23,12 +23,11 @@ internal sealed record ToldRun(Scenario Scenario, Amendment? Change, ChronicleSt
     public string ToText(Func<Trace, Trace> rename, Func<Chronicle, Chronicle>? shorten, int width)
     {
         var (named, isWhole) = (rename(WithReasons), shorten is null);
-        var chronicle = (
-            isWhole ? Chronicle.Of(named, Plan.VersionName, everything: true) : Chronicle.Outline(named, Plan.VersionName)
-        ) with
+        var bare = isWhole ? Chronicle.Of(named, Plan.VersionName, everything: true) : Chronicle.Outline(named, Plan.VersionName);
+        var chronicle = bare with
         {
             RealEvents = Chronicle.RealEventsOf(Scenario),
-            Opening = Notes(width) + Machine?.ToText(WithReasons, width),
+            Opening = Notes(width) + Watched.Machine?.ToText(WithReasons, width),
             Closing = FollowedVoteWording.Of(named)?.ToText(width, isBrief: !isWhole) ?? "",
         };
         return ChronicleText.Render(shorten?.Invoke(chronicle) ?? chronicle);
@@ -38,7 +37,7 @@ internal sealed record ToldRun(Scenario Scenario, Amendment? Change, ChronicleSt
     public JsonObject ToJson(bool isWhole, JsonObject? picture)
     {
         var json = ChronicleText.ToJson(Chronicle.Of(WithReasons, Plan.WorldName, isWhole));
-        json["supporters"] = Machine?.Table.ToJson("percent") ?? [];
+        json["supporters"] = Watched.Machine?.Table.ToJson("percent") ?? [];
         json["picture"] = picture;
         json["followed_vote"] = FollowedVoteWording.Of(WithReasons)?.ToJson();
         return json;
@@ -70,4 +69,13 @@ internal sealed record ToldRun(Scenario Scenario, Amendment? Change, ChronicleSt
 
     private string Notes(int width) =>
         Start.Notes.IsEmpty ? "" : $"{TextRenderer.Render([new Paragraph(string.Join(' ', Start.Notes))], width)}\n";
+
+    private sealed record WatchedRun(Trace Trace, MachineInOneRun? Machine)
+    {
+        public static WatchedRun Of(EnsemblePlan plan, int run)
+        {
+            var machine = MachineInOneRun.Of(plan.World);
+            return new(Histories.TellObserved(plan.World, plan.Seed, run, machine), machine);
+        }
+    }
 }

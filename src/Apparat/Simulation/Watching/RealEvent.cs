@@ -8,9 +8,10 @@ namespace Apparat;
 internal sealed record RealEvent(int Month, string Text, string? Tally = null, int? Body = null)
 {
     /// <summary>One for each month with a recorded vote, or in which a leader left the top body.</summary>
-    public static RealEvent[] Of(Machine machine, Recount? recount, ImmutableArray<VoteEntry> counts)
+    public static RealEvent[] Of(Machine machine, Recount? recount, Func<string, byte[]?> fileBeside)
     {
         var scenario = machine.Scenario;
+        var counts = recount is null ? [] : Claims.VotesOf(scenario, fileBeside);
         var votes = (recount?.Record.Votes ?? []).Select(vote => (vote.Date, Event: Vote(vote.Date, vote.Title, vote.Roster.Body)));
         var falls =
             from seat in scenario.Record.Tenures

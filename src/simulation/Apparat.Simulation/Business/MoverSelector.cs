@@ -45,9 +45,11 @@ internal sealed class MoverSelector(
         var voices = _voices.AsSpan(0, voters.Length);
         var all = 0.0;
         for (var v = 0; v < voices.Length; v++)
-            all += voices[v] = SpeakerFor(voters[v]) is { IsNone: false } speaker
-                ? weights[v] * population.TraitOf(speaker.Index, Trait.Prestige)
-                : 0;
+        {
+            var speaker = SpeakerFor(voters[v]);
+            voices[v] = speaker.IsNone ? 0 : weights[v] * population.TraitOf(speaker.Index, Trait.Prestige);
+            all += voices[v];
+        }
         var at = draws.Chance.Unit(Mover, compiled.Organs[body].Key, clock.Moment, (ulong)index) * all;
         for (var v = 0; v < voices.Length; v++)
         {

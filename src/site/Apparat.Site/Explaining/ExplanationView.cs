@@ -19,7 +19,7 @@ internal sealed record ExplanationCall(string Scenario) : ScenarioCall(Scenario)
         var view = new ExplanationView(
             scenario.Question!.Text,
             (explained.Page() with { MovingPicture = MovingPicture.Place }).Article.ToString(),
-            SiteWatch.Of(open, explained.Saved!, RealEvent.Of(WatchCall.WatcherOf(open).Machine, answer.Votes, claims.Record.Votes)),
+            SiteWatch.Of(open, explained.Saved!, RealEvent.Of(WatchCall.WatcherOf(open).Machine, answer.Votes, open.FileBeside)),
             [.. scenario.Cards.Select(c => new MechanismCardView(c.Name, c.Worked, c.Played, Facts(c.Evidence), Facts(c.Counter)))],
             [.. menu.GroupBy(entry => entry.Group, entry => entry.Question).Select(group => new WhatIfGroup(group.Key, [.. group]))],
             TimeLine.Of(claims),

@@ -9,7 +9,7 @@ namespace Apparat.Files;
 internal sealed class Html(int literalLength, int formattedCount)
 {
     // Strings and other markup. They are joined once, so that a page is not copied for each element around it.
-    private readonly List<object> _parts = new((2 * formattedCount) + Math.Min(1, literalLength));
+    private readonly List<object> _parts = new(literalLength == 0 ? formattedCount : (2 * formattedCount) + 1);
 
     public static Html Of(Html markup) => markup;
 
@@ -53,7 +53,12 @@ internal sealed class Html(int literalLength, int formattedCount)
     private StringBuilder AppendTo(StringBuilder markup)
     {
         foreach (var part in _parts)
-            _ = part is Html inner ? inner.AppendTo(markup) : markup.Append((string)part);
+        {
+            if (part is Html inner)
+                inner.AppendTo(markup);
+            else
+                markup.Append((string)part);
+        }
         return markup;
     }
 }

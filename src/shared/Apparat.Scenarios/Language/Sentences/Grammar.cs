@@ -582,7 +582,7 @@ internal sealed class Grammar
 
     private sealed class TemplateCache(Lexicon lexicon)
     {
-        private readonly ConcurrentDictionary<string, ParsedTemplate[]> _heads = new();
+        private readonly ConcurrentDictionary<string, ImmutableArray<ParsedTemplate>> _heads = new();
 
         private readonly Lazy<(Dictionary<Type, ImmutableArray<ParsedTemplate>>, Dictionary<Type, ImmutableArray<Type>>)> _canonical = new(
             () =>
@@ -597,10 +597,8 @@ internal sealed class Grammar
             english ? _english.Value : _canonical.Value;
 
         public ImmutableArray<ParsedTemplate> Heads(Type[] families, bool english) =>
-            [
-                .. _heads.GetOrAdd($"{english} {string.Join<Type>(' ', families)}", _ =>
-                    [.. Of(english).ByType.Where(e => Array.Exists(families, f => f.IsAssignableFrom(e.Key))).SelectMany(e => e.Value)]
-                ),
-            ];
+            _heads.GetOrAdd($"{english} {string.Join<Type>(' ', families)}", _ =>
+                [.. Of(english).ByType.Where(e => Array.Exists(families, f => f.IsAssignableFrom(e.Key))).SelectMany(e => e.Value)]
+            );
     }
 }

@@ -28,8 +28,7 @@ internal sealed class ChronicleShortener
     private readonly HashSet<NamedAlliance> _formed = [];
     private readonly HashSet<NamedAlliance> _ended = [];
     private (PersonId Target, List<PersonId> Members) _alliance = (PersonId.None, []);
-    private (TraceEntry[] Entries, bool[] Silent) _month;
-    private MonthOfTrace _thisMonth = new([]);
+    private MonthOfTrace _month = new([]);
     private int _toldBefore;
 
     public ChronicleShortener(Trace trace, TraceEntryWording phrases)
@@ -64,8 +63,8 @@ internal sealed class ChronicleShortener
                 SumUp(before);
             year = now;
             TraceEntry[] entries = [.. months[turn]];
-            _thisMonth = new(entries);
-            _month = (entries, Follows(entries));
+            _month = new(entries);
+            SilenceConsequences();
             for (var i = 0; i <= entries.Length; i++)
             {
                 _lines.AddRange(asides[(turn, _toldBefore + i)].Select(_asides.Line).OfType<ChronicleLine>());
@@ -81,7 +80,7 @@ internal sealed class ChronicleShortener
 
     private void Tell(int i)
     {
-        var (entries, silent) = _month;
+        var (entries, silent) = (_month.Entries, _month.Silent);
         var e = entries[i];
         var sizes =
             e.Kind == TraceKind.Resized && !silent[i] ? _phrases.Sizes([.. All(i, k => entries[k].Kind == TraceKind.Resized)]) : null;
@@ -299,13 +298,13 @@ internal sealed class ChronicleShortener
     private void Person(int i, ChronicleLine line)
     {
         var entries = _month.Entries;
-        var (e, again) = (entries[i], _thisMonth.IsBack(i));
+        var (e, again) = (entries[i], _month.IsBack(i));
         var seats = All(i, k =>
             entries[k].Kind == e.Kind
             && entries[k].Person == e.Person
             && entries[k].By == e.By
             && IsTold(entries[k])
-            && _thisMonth.IsBack(k) == again
+            && _month.IsBack(k) == again
         );
         var organs = seats.ConvertAll(x => x.Organ);
         var branch = Branch(seats);
@@ -499,15 +498,15 @@ internal sealed class ChronicleShortener
         [
             .. Enumerable
                 .Range(0, renewed)
-                .Where(k => entries[k].Kind == TraceKind.Placed && entries[k].Organ == entries[renewed].Organ && !_thisMonth.IsBack(k))
+                .Where(k => entries[k].Kind == TraceKind.Placed && entries[k].Organ == entries[renewed].Organ && !_month.IsBack(k))
                 .Select(k => entries[k].By),
         ];
     }
 
-    // Which lines only carry out what another has told.
-    private bool[] Follows(TraceEntry[] entries)
+    // Some entries only carry out what another has told.
+    private void SilenceConsequences()
     {
-        var silent = new bool[entries.Length];
+        var (entries, silent) = (_month.Entries, _month.Silent);
         var renewed = entries.Where(e => e.Kind == TraceKind.Renewed).Select(e => e.Organ).ToHashSet();
         for (var i = 0; i < entries.Length; i++)
         {
@@ -530,21 +529,20 @@ internal sealed class ChronicleShortener
                 TraceKind.Happened when _scenario.Events[(int)e.Value].Happening.Fills is { } filled => !Effects(entries, i)
                     .Any(effect => effect.Kind == TraceKind.Placed && effect.Organ == filled),
                 TraceKind.Happened => _scenario.Events[(int)e.Value].Happening is ISizeChange or { Completes: not null },
-                TraceKind.Stood => byEvent || _thisMonth.CarriesOutMotion(i),
+                TraceKind.Stood => byEvent || _month.CarriesOutMotion(i),
                 TraceKind.Heard or TraceKind.Steered => byEvent || byVote,
                 TraceKind.Resized => byVote || (HasTiers && renewed.Contains(e.Organ)) || !(IsMain(e.Organ) || e.Value == 0),
                 TraceKind.Left => (byEvent && !silent[i - 1])
                     || MovesUp(entries, i)
-                    || _thisMonth.IsGone(i)
-                    || _thisMonth.IsVotedOut(i)
-                    || _thisMonth.IsBack(i)
+                    || _month.IsGone(i)
+                    || _month.IsVotedOut(i)
+                    || _month.IsBack(i)
                     || Renewal(e),
-                TraceKind.Placed when e.Clause == default && _thisMonth.IsFilledByEvent(i, _scenario) => true,
-                TraceKind.Placed => (_thisMonth.IsBack(i) && !_thisMonth.IsBackFromVote(i)) || Renewal(e),
+                TraceKind.Placed when e.Clause == default && _month.IsFilledByEvent(i, _scenario) => true,
+                TraceKind.Placed => (_month.IsBack(i) && !_month.IsBackFromVote(i)) || Renewal(e),
                 _ => false,
             };
         }
-        return silent;
 
         // Of a renewal only heads, posts and the prize are told one by one.
         bool Renewal(TraceEntry e) =>

@@ -11,6 +11,11 @@ internal sealed class MonthOfTrace(TraceEntry[] entries)
     ];
     private readonly int[] _events = [.. Enumerable.Range(0, entries.Length).Where(at => entries[at].Kind == TraceKind.Happened)];
 
+    public TraceEntry[] Entries => entries;
+
+    /// <summary>The entries that get no line of their own, since another line tells them.</summary>
+    public bool[] Silent { get; } = new bool[entries.Length];
+
     public bool IsFilledByEvent(int at, Scenario scenario) =>
         Array.Exists(_events, earlier => earlier < at && scenario.Events[(int)entries[earlier].Value].Happening.Fills == entries[at].Organ);
 
