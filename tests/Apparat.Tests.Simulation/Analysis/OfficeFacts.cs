@@ -10,6 +10,10 @@ public sealed class OfficeFacts
         Assert.Equal(["C1", "C2/slate", "C4"], OfficePowers.Of(Scenario()));
 
     [Fact]
+    public void The_powers_of_a_board_that_elects_its_chair_are_not_the_chairs() =>
+        Assert.Equal(["B1/slate", "B4"], OfficePowers.Of(ScenarioFile.Load("governance/self-perpetuating-board")));
+
+    [Fact]
     public void If_only_the_powers_win_the_matrix_shows_the_office_and_not_the_man()
     {
         var matrix = Answer(

@@ -205,7 +205,7 @@ public sealed partial class OpeningFacts : AtTheConsole
     {
         var report = (await Run("explain", Board, "--runs", "40", "--json")).Json;
 
-        Assert.StartsWith("Almost wholly. In the model,", (string)report["lead"]![0]!, StringComparison.Ordinal);
+        Assert.StartsWith("Largely. In the model,", (string)report["lead"]![0]!, StringComparison.Ordinal);
         var links = report["sections"]!.AsArray().Single(s => (string)s!["id"]! == "evidence")!["blocks"]!.AsArray();
         Assert.Equal(
             4,

@@ -24,7 +24,9 @@ internal static class CharterSection
         else
         {
             var gain = LoopGain.Of(SelectionMatrix.Of(graph), graph[office].Index).ToString("0.00", CultureInfo.InvariantCulture);
-            var statute = map.Arrows.Any(a => !a.OfOffice && a.InCircle) ? "The rules build upward: each body fills the next. " : "";
+            var statute = map.Arrows.Any(a => !a.OfOffice && a.InCircle && a.From != a.To)
+                ? "The rules build upward: each body fills the next. "
+                : "";
             yield return new Paragraph(
                 $"{statute}The powers of {t.Office} close {(circles.Length == 1 ? "a selection loop" : $"{circles.Length} selection loops")}: people whom the office helps into their seats have a say, directly or through others, in who holds it. "
                     + $"The loop strength is {gain}. It runs from 0 to 1, and 1 means that nobody outside the loop has any say."
