@@ -58,11 +58,13 @@ internal sealed class AmendCommand(Terminal terminal)
             (parse, cancel) =>
             {
                 var id = parse.GetValue(finding);
-                if (id is { Length: 6 } && CharterLinter.Find(id) is null)
-                    throw new UsageException($"There is no lint rule called {id}. For all rules: apparat help codes");
                 if (parse.GetValue(output) is { } wanted)
                     terminal.Files.EnsureWritable(wanted, parse.GetValue(force));
                 var (scenario, byLaws) = file.Open(parse, cancel);
+                if (id is not null && CharterLinter.Find(id) is null && !Lint.Run(scenario).Findings.Any(one => one.Fingerprint == id))
+                    throw new UsageException(
+                        $"\"{id}\" is neither a lint rule nor the fingerprint of a finding here. For all rules: apparat help codes"
+                    );
                 var goal = new AmendGoal(parse.GetValue(below), parse.GetValue(cost));
                 // These options ask for the search through changes of the scenario, whose results they name or save.
                 var wantsSearch =
@@ -94,7 +96,11 @@ internal sealed class AmendCommand(Terminal terminal)
                 if (parse.GetValue(json))
                     terminal.Write(ToJson(scenario, report));
                 else
-                    terminal.Data(answers.IsEmpty ? $"{scenario.Name}: lint finds nothing to fix.\n" : ToText(report.Rest));
+                    terminal.Data(
+                        answers.IsEmpty
+                            ? $"{scenario.Name}: lint finds {(id is null ? "nothing" : $"no {id}")} to fix.\n"
+                            : ToText(report.Rest)
+                    );
                 if (parse.GetValue(output) is { } written)
                     Write(scenario, answers, parse.GetValue(pick), written, parse.GetValue(force));
                 return Task.FromResult(
@@ -141,12 +147,15 @@ internal sealed class AmendCommand(Terminal terminal)
             review = review with
             {
                 WeakPoints = [.. review.WeakPoints.Where(point => point.Findings.Any(IsMeant))],
+                Top = [.. review.Top.Where(point => point.Findings.Any(IsMeant))],
                 WarningsOfOpening = [],
             };
         terminal.Prose(ReviewText.Motions(review).TrimStart('\n') is [_, ..] motions ? motions : "Apparat has no motion to offer.\n");
         if (review.WithMotions is not [])
             terminal.Say($"To save the motions for Word: apparat lint {document} --motions");
-        var lacksMotion = review.WarningsOfOpening.Concat(review.WeakPoints).Any(point => point.WhyNoMotion.Length > 0);
+        var lacksMotion =
+            review.WarningsOfOpening.Concat(review.WeakPoints).Any(point => point.Motion is null)
+            || review is { WithMotions: [], Top: [_, ..] };
         return lacksMotion ? ExitCode.Findings : ExitCode.Done;
 
         bool IsMeant(Finding one) => one.Rule.Id.Equals(finding, StringComparison.OrdinalIgnoreCase) || one.Fingerprint == finding;

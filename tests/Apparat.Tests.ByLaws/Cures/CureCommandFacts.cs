@@ -73,6 +73,14 @@ public sealed class CureCommandFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task Amend_refuses_a_finding_that_is_mistyped()
+    {
+        var said = await Run("amend", Write("rules.txt", Sketch), "--finding", "CAP01");
+
+        Assert.Equal((ExitCode.WrongUse, ""), (said.Code, said.Out));
+    }
+
+    [Fact]
     public async Task Amend_offers_the_cure_in_the_words_of_the_document()
     {
         var said = await Run("amend", Write("rules.txt", Sketch));
