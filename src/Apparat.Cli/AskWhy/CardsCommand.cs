@@ -151,7 +151,11 @@ internal sealed class CardsCommand(Terminal terminal)
                         answer.Seed
                     );
                 }
-                answer = answer with { Judgement = fromTheRecord.Opening };
+                answer = answer with
+                {
+                    Judgement = fromTheRecord.Opening,
+                    ModelLimits = scenario.RealSeats is null ? null : fromTheRecord.ModelLimits,
+                };
                 ImmutableArray<string> colophon =
                 [
                     made,
@@ -172,7 +176,7 @@ internal sealed class CardsCommand(Terminal terminal)
                     terminal.Show(parse.GetValue(full) ? report : ReportShortener.Of(report));
                     if (answer.IsComplete && parse.GetValue(table) is null)
                         await SayWhatIsNotTheJob(answer, isSaved ? studied : null, runner, cancel);
-                    if (scenario.RealSeats is not null && fromTheRecord.ModelLimits is { } limits)
+                    if (answer.ModelLimits is { } limits)
                         terminal.Prose($"\n{limits}\n");
                 }
                 var files = new OutputFiles(terminal, answer.IsComplete);

@@ -13,6 +13,7 @@ internal sealed class MeetingOutput(Terminal terminal)
     private readonly HashSet<string> _quoted = [];
     private readonly List<RuleView> _onlyQuoted = [];
     private string? _unconfirmed;
+    private bool _showsRule;
 
     /// <summary>The parts that are filled in, or all three if none is.</summary>
     public static string Text(Terminal terminal, MeetingView meeting, MeetingForm form)
@@ -40,7 +41,12 @@ internal sealed class MeetingOutput(Terminal terminal)
         if (HowToSettle(meeting) is { } settle)
             output.Line(settle, 0);
         else if (meeting.Change is null && output._unconfirmed is { } id)
-            output.Line($"If a rule is right, add --confirm {id}. If not, add --confirm \"{id}=RULE\" or --confirm {id}@CLAUSE.", 0);
+            output.Line(
+                !output._showsRule
+                    ? $"If your by-laws have such a rule, add --confirm \"{id}=RULE\" or --confirm {id}@CLAUSE."
+                    : $"If a rule is right, add --confirm {id}. If not, add --confirm \"{id}=RULE\" or --confirm {id}@CLAUSE.",
+                0
+            );
         foreach (var rule in (meeting.Count ?? meeting.Door) is null ? output._onlyQuoted : [])
             output.Line($"{rule.Title}: {AskWhich(rule)}", 0);
         RuleView[] counted = chosen is null ? [meeting.Quorum] : [chosen.Rule, chosen.Quorum ?? meeting.Quorum];
@@ -234,6 +240,7 @@ internal sealed class MeetingOutput(Terminal terminal)
 
     private void Rule(RuleView rule, string result = "")
     {
+        _showsRule |= rule.WholeClauses is not [];
         if (rule.IsOnlyQuoted)
             _onlyQuoted.Add(rule);
         else

@@ -40,7 +40,7 @@ internal sealed class ClauseMenu(ClauseQuestion question, Rulebook book)
             ClauseTopic.Expel =>
             [
                 (Nobody, "nobody"),
-                (Limited, "only for stated reasons, with an appeal to others, or by the members' vote"),
+                (Limited, "only for stated reasons, or with an appeal to others, or by the members' vote"),
                 (Free, "the leaders, as they please"),
             ],
             _ =>

@@ -37,6 +37,8 @@ internal sealed class UncountedPowers(Organisation organisation)
     {
         if (OwnPower(RuleIds.Admit) is { } admission)
             yield return But(admission, "that counts as control only where it also has the last word on expulsions");
+        else if (OwnPower(RuleIds.Expel) is { } expulsion)
+            yield return But(expulsion, "that counts as control only where it also admits the members");
         if (OwnPower(RuleIds.Add) is { } addition && organisation.Board is { Room: { } room, Size: var size } && room <= size)
             yield return But(addition, $"it has at most {Writing.Count(size + room, "seat")}");
 

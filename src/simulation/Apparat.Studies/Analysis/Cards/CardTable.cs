@@ -53,6 +53,9 @@ public sealed record CardTable : IAnswer
     /// <summary>The answer from the recorded votes, which comes before that of the cards; empty if the scenario has none.</summary>
     public ImmutableArray<string> Judgement { get; init; } = [];
 
+    /// <summary>What the case's author says of the simulation, such as what was tuned; null if nothing.</summary>
+    internal string? ModelLimits { get; init; }
+
     /// <summary>Seed of all chance.</summary>
     public required ulong Seed { get; init; }
 

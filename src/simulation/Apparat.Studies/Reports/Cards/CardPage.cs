@@ -36,6 +36,8 @@ internal static class CardPage
                 )
             );
             Deck();
+            if (Table.ModelLimits is { } limits)
+                Add($"<p>{E(limits)}</p>\n");
             // The verdict's reasons follow the switches, so that those stay on the first screen.
             if (Table.Judgement is [_, _, ..])
                 Add($"<p>{E(string.Join(' ', Table.Judgement[1..]))}</p>\n");

@@ -37,7 +37,7 @@ internal sealed class LessonHandouts(Scenario scenario, ImmutableArray<string> o
             [
                 (
                     5,
-                    $"Read the question aloud, and play the moving picture at the top of the answer. Ask: how does an appointment become a vote, and what differs without {Holder}'s job? Form groups of three, each with one device."
+                    $"Open the answer: on the site, or the page that \"apparat explain\" saves. Read the question aloud, and play the moving picture. Ask: how does an appointment become a vote, and what differs without {Holder}'s job? Form groups of three, each with one device."
                 ),
                 .. GroupWork,
                 (material.Extracts.IsEmpty ? 0 : 9, "Each pupil in a group answers the question on one source, and tells the others."),
