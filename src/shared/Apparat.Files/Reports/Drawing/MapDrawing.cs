@@ -33,8 +33,10 @@ internal sealed class MapDrawing(CharterMap map, SvgCanvas picture)
             picture.Height = top + Place(tier, top) + 14;
             top = picture.Height + (picture.IsNarrow ? 44 : 50);
         }
-        foreach (var arrow in map.Arrows.Except(_powers).OrderBy(a => a.InCircle))
+        foreach (var arrow in map.Arrows.Except(_powers).Where(a => a.From != a.To).OrderBy(a => a.InCircle))
             Draw(arrow);
+        foreach (var ofOneBody in map.Arrows.Where(a => a.From == a.To).GroupBy(a => a.From))
+            DrawLoop([.. ofOneBody]);
         if (_powers.Length > 0)
             DrawPowers(_boxes[_powers[0].From]);
         foreach (var body in map.Organs)
@@ -83,21 +85,30 @@ internal sealed class MapDrawing(CharterMap map, SvgCanvas picture)
         picture.Text(box.Middle.X, box.Middle.Y + (box.Name.Count * _name.LineHeight / 2.0), box.Note, _note with { Colour = ink });
     }
 
+    private static (string Colour, Paint Paint) StyleOf(params Arrow[] arrows)
+    {
+        var isInCircle = arrows.Any(a => a.InCircle);
+        var colour =
+            arrows.Any(a => a.OfOffice) ? Colours.Vermilion
+            : isInCircle ? Colours.Blue
+            : Colours.Ink;
+        return (colour, isInCircle ? new Paint(colour, 3) : new Paint(colour, 1.2, Opacity: 0.4));
+    }
+
+    // A box has room for one loop, so what a body and its head do to that body share it.
+    private void DrawLoop(Arrow[] arrows)
+    {
+        var (colour, paint) = StyleOf(arrows);
+        var box = _boxes[arrows[0].From];
+        var (x, y) = (box.Right, box.Middle.Y);
+        Curve(new(x, y - 8), new(x + 46, y - 34), new(x + 46, y + 34), new(x + 2, y + 8), paint);
+        Label(x + 40, y, OrLetter(Text(arrows)), colour);
+    }
+
     private void Draw(Arrow arrow)
     {
         var (from, to) = (_boxes[arrow.From], _boxes[arrow.To]);
-        var colour =
-            arrow.OfOffice ? Colours.Vermilion
-            : arrow.InCircle ? Colours.Blue
-            : Colours.Ink;
-        var paint = arrow.InCircle ? new Paint(colour, 3) : new Paint(colour, 1.2, Opacity: 0.4);
-        if (arrow.From == arrow.To)
-        {
-            var (x, y) = (from.Right, from.Middle.Y);
-            Curve(new(x, y - 8), new(x + 46, y - 34), new(x + 46, y + 34), new(x + 2, y + 8), paint);
-            Label(x + 40, y, OrLetter(Text(arrow)), colour);
-            return;
-        }
+        var (colour, paint) = StyleOf(arrow);
         var start = new CanvasPoint(from.Facing(to), to.Y < from.Y ? from.Y : from.Y + from.Tall);
         var end = new CanvasPoint(to.Facing(from), to.Y < from.Y ? to.Y + to.Tall + 3 : to.Y - 3);
         var halfway = (start.Y + end.Y) / 2;
