@@ -47,6 +47,33 @@ public sealed class PdfCoverFacts
     }
 
     [Theory]
+    [InlineData("1 0 0 RG 170 578 m 186 588 l S ", "")]
+    [InlineData("0 0 1 RG 169 582 m 174 586 180 580 187 584 c S ", "")]
+    [InlineData("170 581.5 16 2.5 re f ", "")]
+    [InlineData("170 579 m 186 587 l 186 588 l 170 580 l h f ", "")]
+    [InlineData("", "<< /Subtype /Ink /InkList [[170 582 178 584 186 582]] /Rect [168 578 188 588] >>")]
+    [InlineData("", "<< /Subtype /Line /L [170 583 186 583] /Rect [168 578 188 588] >>")]
+    public void A_sentence_under_the_stroke_of_a_pen_is_set_aside(string over, string annotation)
+    {
+        var document = DocumentReader.Read(Pdf([Text + over], annotation), "a.pdf");
+
+        Assert.Equal([Good], document.Rules());
+        Assert.Equal([1], Assert.Single(document.Unread).Pages);
+    }
+
+    [Theory]
+    [InlineData("40 580 m 45 575 l 55 590 l S ")]
+    [InlineData("170 577 m 174 579 180 575 187 577.5 c S ")]
+    [InlineData("0.85 G 20 500 m 300 650 l S ")]
+    public void A_tick_in_the_margin_or_a_line_below_or_a_pale_one_changes_nothing(string over)
+    {
+        var document = Read("pdf", Text + over);
+
+        Assert.Equal([Good, Quorum], document.Rules());
+        Assert.Empty(document.Notices);
+    }
+
+    [Theory]
     [InlineData("1 g ", 70)]
     [InlineData("", 700)]
     public void Words_in_white_or_beyond_the_edge_are_left_out(string colour, int left)

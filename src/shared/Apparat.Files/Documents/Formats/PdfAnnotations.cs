@@ -14,6 +14,9 @@ internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] 
     /// <summary>The boxes that are laid over the page.</summary>
     public List<PdfPaint> Covers { get; } = [];
 
+    /// <summary>The lines that are drawn over it.</summary>
+    public List<PdfStroke> Strokes { get; } = [];
+
     public static PdfAnnotations Of(PdfDocument pdf, Page page)
     {
         IToken? Resolved(IToken? token) =>
@@ -21,7 +24,15 @@ internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] 
         IToken? Entry(IToken? owner, string key) => Resolved((owner as DictionaryToken)?.Data.GetValueOrDefault(key));
         bool ChangesText(IToken note) =>
             Entry(Resolved(note), "Subtype")
-                is NameToken { Data: "StrikeOut" or "Widget" or "Caret" or "FreeText" or "Square" or "Redact" };
+                is NameToken
+                {
+                    Data: "StrikeOut" or "Widget" or "Caret" or "FreeText" or "Square" or "Redact" or "Ink" or "Line" or "PolyLine"
+                };
+        IEnumerable<PdfStroke> StrokesThrough(IToken? line)
+        {
+            var numbers = (Resolved(line) as ArrayToken)?.Data.OfType<NumericToken>() ?? [];
+            return PdfStroke.Through([.. numbers.Chunk(2).Select(pair => new PdfPoint(pair[0].Data, pair[^1].Data))]);
+        }
 
         var markings = new PdfAnnotations([], []);
         // PdfPig takes the comments that LibreOffice writes for damage, so it is asked only where that matters.
@@ -33,6 +44,8 @@ internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] 
             PdfPoint[] corners = [note.Rectangle.BottomLeft, note.Rectangle.TopRight];
             if (note.Type == AnnotationType.StrikeOut)
                 markings.Struck.AddRange(note.QuadPoints.Take(MostMarkings).Select(quad => quad.Points.ToArray()).DefaultIfEmpty(corners));
+            var lines = (Entry(entries, "InkList") as ArrayToken)?.Data ?? [];
+            markings.Strokes.AddRange(lines.Append(Entry(entries, "L")).Append(Entry(entries, "Vertices")).SelectMany(StrokesThrough));
             var isFilled = Entry(entries, "IC") is ArrayToken { Length: > 0 } && Entry(entries, "CA") is not NumericToken { Data: < 1 };
             if (isFilled || Entry(entries, "Subtype") is NameToken { Data: "FreeText" or "Redact" })
                 markings.Covers.Add(new(PdfPaintRecorder.Around(corners), int.MaxValue, IsOpaque: true));

@@ -72,7 +72,11 @@ internal static class PdfFormat
             {
                 into.CountUnpacked(page.Letters.Count);
                 var markings = PdfAnnotations.Of(pdf, page);
-                var visible = new PdfVisibleLetters(page, [.. into.Briefly(() => PdfPaintRecorder.Of(pdf, page)), .. markings.Covers]);
+                var visible = new PdfVisibleLetters(
+                    page,
+                    [.. into.Briefly(() => PdfPaintRecorder.Of(pdf, page)), .. markings.Covers],
+                    markings.Strokes
+                );
                 if (visible.HasHiddenWords)
                     withHiddenWords.Add(page.Number);
                 var sheets = PdfPageGlyphs.Of(page, visible, markings, scale: 1, into).ToList();
@@ -110,7 +114,7 @@ internal static class PdfFormat
         List<int> unsure = [.. lines.Where(line => line.IsUnsure).Select(line => line.Page).Distinct().Order()];
         if (unsure.Count > 0)
             into.TellOfUnread(
-                $"{ScannedPageRecogniser.Named(unsure)} read only in part: some words there overlap, are covered or have no clear order, so Apparat has set their sentences aside. Use the word processor's file if you have it.",
+                $"{ScannedPageRecogniser.Named(unsure)} read only in part: some words there overlap, are covered, are drawn over or have no clear order, so Apparat has set their sentences aside. Use the word processor's file if you have it.",
                 unsure
             );
     }

@@ -290,7 +290,7 @@ internal sealed class PdfPageGlyphs
     {
         Dots = [.. shapes.Where(box => box.Height is > 2 and < 7 && Math.Abs(box.Width - box.Height) < 0.5).Take(MostShapes)];
         var rules = shapes
-            .Where(box => box.Height < 1.6 && box.Width > 3)
+            .Where(box => box.Height < PdfStroke.ThinnestBar && box.Width > 3)
             .Take(MostShapes)
             .Concat(markings.Struck.Take(MostShapes).Select(Upright))
             .ToList();

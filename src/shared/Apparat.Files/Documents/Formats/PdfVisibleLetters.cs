@@ -12,10 +12,11 @@ internal sealed class PdfVisibleLetters
     private const double ThinnestCover = 0.4;
     private const double MiddleOfALetter = 0.3;
     private const double NextWord = 1.5;
+    private const double CoreOfALetter = 0.25;
 
     private readonly List<PdfPaint> paints;
 
-    public PdfVisibleLetters(Page page, List<PdfPaint> all)
+    public PdfVisibleLetters(Page page, List<PdfPaint> all, List<PdfStroke> added)
     {
         paints = [.. all.Where(paint => Math.Min(paint.Box.Width, paint.Box.Height) > 2).TakeLast(MostPaints)];
         StoredLines = PdfStoredOrder.LinesOfLetters(page);
@@ -31,6 +32,8 @@ internal sealed class PdfVisibleLetters
             if (!under.Key.IsWhite)
                 Unsure.UnionWith([.. patch, .. Neighbours([.. under])]);
         }
+        List<PdfStroke> strokes = [.. PdfStroke.On(page).Concat(added).TakeLast(MostPaints)];
+        Unsure.UnionWith(Letters.Where(letter => strokes is not [] && IsOfAWord(letter) && IsCrossed(letter, strokes)));
     }
 
     public List<Letter> Letters { get; }
@@ -38,7 +41,7 @@ internal sealed class PdfVisibleLetters
     /// <summary>See <see cref="Glyph.StoredLine"/>. A letter on a patch has the line of the one that it replaces.</summary>
     public Dictionary<Letter, int> StoredLines { get; }
 
-    /// <summary>Those beside or on words that are blacked out, or lie under a note or a picture.</summary>
+    /// <summary>Those beside or on words that are blacked out, or lie under a note, a picture or the stroke of a pen.</summary>
     public HashSet<Letter> Unsure { get; } = [];
 
     public bool HasHiddenWords { get; }
@@ -51,6 +54,12 @@ internal sealed class PdfVisibleLetters
         var (sin, cos) = Math.SinCos(Math.Atan2(end.Y - start.Y, end.X - start.X));
         var rise = MiddleOfALetter * letter.PointSize;
         return new(((start.X + end.X) / 2) - (rise * sin), ((start.Y + end.Y) / 2) + (rise * cos));
+    }
+
+    private static bool IsCrossed(Letter letter, List<PdfStroke> strokes)
+    {
+        var middle = MiddleOf(letter);
+        return strokes.Exists(stroke => stroke.DistanceTo(middle) < CoreOfALetter * letter.PointSize);
     }
 
     private static bool Holds(PdfRectangle box, Letter letter) => Holds(box, MiddleOf(letter));

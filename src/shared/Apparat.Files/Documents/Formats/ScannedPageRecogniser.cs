@@ -126,7 +126,7 @@ internal sealed class ScannedPageRecogniser(byte[] bytes, PdfDocument pdf, Extra
     {
         var scale = Math.Max(original.Width, original.Height) / Math.Max(recognised.Width, recognised.Height);
         return PdfLayout.Lines(
-            PdfPageGlyphs.Of(recognised, new(recognised, []), new([], []), scale, into),
+            PdfPageGlyphs.Of(recognised, new(recognised, [], []), new([], []), scale, into),
             original.Number,
             besideBefore: [],
             into
