@@ -27,6 +27,30 @@ public sealed class NumberingFacts
     }
 
     [Theory]
+    [InlineData("Section 1. The members shall elect the Board.", "1", "VI.1-2")]
+    [InlineData("Last edited: 4 May 2021\n\nSection 1. The members shall elect the Board.", "1", "VI.1-2")]
+    [InlineData("Section 17. The members shall elect the Board.", "17", "VI.17")]
+    [InlineData("Section 4. The members shall elect the Board.", "VI.4", "VI.4")]
+    public void A_count_that_starts_again_or_leaps_is_not_cited_under_the_article_before(string last, string number, string id)
+    {
+        var text = $"ARTICLE VI\n\nSection 1. The members shall meet in May.\n\nSection 2. The Chair shall preside.\n\n{last}";
+
+        var clause = DocumentReader.ReadText(text, "rules.txt").Clauses[^1];
+
+        Assert.Equal((number, id), (clause.Number, clause.Sentences[0].Id));
+    }
+
+    [Theory]
+    [InlineData("Honorary Members and Friends of the Club", "Honorary Members and Friends of the Club 1")]
+    [InlineData("Last edited: 4 May 2021", "1")]
+    public void A_count_that_starts_again_under_a_heading_is_cited_with_it_unless_that_is_a_date(string heading, string number)
+    {
+        var text = $"# 8. Members\n\n## Adults\n\n1. Adults shall pay.\n2. Adults may vote.\n\n## {heading}\n\n1. They shall not vote.";
+
+        Assert.Equal(number, DocumentReader.ReadText(text, "rules.md").Clauses[^1].Number);
+    }
+
+    [Theory]
     [InlineData("Article Twenty-One", "21")]
     [InlineData("ARTICLE TWENTY ONE", "21")]
     [InlineData("Article Thirty", "30")]

@@ -112,7 +112,12 @@ internal sealed record ImportedDocument(
         var sentences = all.Zip(Keys(all), (s, key) => new ImportedSentence(key, s.Clause, s.Sentence, aside)
             {
                 // The title of the whole document adds nothing to the number of a clause.
-                Heading = s.Clause.Headings is [.., var last] && (last != document.Title || s.Clause.Number.Length == 0) ? last : "",
+                Heading =
+                    s.Clause.Headings is [.., var last]
+                    && (last != document.Title || s.Clause.Number.Length == 0)
+                    && (last == document.Title || !ProseHeuristics.IsDateStamp(last))
+                        ? last
+                        : "",
             });
         var headings = document.Clauses.SelectMany(c => c.Headings).Distinct();
         var law = Laws.Propose([

@@ -5,7 +5,12 @@ internal sealed class CitationAssigner
 {
     private const int LongestHeading = 28;
 
+    /// <summary>A list may have lost so many of its numbers.</summary>
+    private const int MostSkipped = 3;
+
+    // Ids are made of these. Users have stored them, so they keep an outer number that a citation leaves out.
     private readonly Dictionary<OutlineSection, string> numbers = [];
+    private readonly Dictionary<OutlineSection, string> citations = [];
     private readonly HashSet<OutlineSection> countingOn;
     private readonly Dictionary<string, int> counts = new(StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<string> ids = new(StringComparer.OrdinalIgnoreCase);
@@ -49,19 +54,25 @@ internal sealed class CitationAssigner
                 .Where(list => list.First().Heading is not null || (list.Key.LastParagraph is not null && list.First().LeadIn is null))
                 .SelectMany(list => list),
         ];
+        var adrift = sections.Where(IsJoinedToOuter).GroupBy(SeriesOf).SelectMany(OutOfStep).ToHashSet();
         foreach (var section in sections)
         {
-            var number = Cite(section, runThrough.Contains(section) ? "" : NumberOf(CitedUnder(section)));
+            var under = runThrough.Contains(section) ? null : CitedUnder(section);
+            var number = Cite(section, under is null ? "" : numbers.GetValueOrDefault(under, ""));
             numbers[section] = section.Anchor
                 ?? (
                     needHeading.Contains(section) && section.Parent!.Heading is { } heading
                         ? $"{Slug(heading.Text, ' ', LongestHeading)} {number}"
                         : number
                 );
+            var isAdrift = under is not null && adrift.Contains(section);
+            var citation = Cite(section, under is null || isAdrift ? "" : NumberOf(under));
+            citations[section] = section.Anchor ?? (isAdrift || needHeading.Contains(section) ? WithHeading(section, citation) : citation);
         }
     }
 
-    public string NumberOf(OutlineSection section) => numbers.GetValueOrDefault(section, "");
+    /// <summary>It joins two numbers only where the document's own count bears that out.</summary>
+    public string NumberOf(OutlineSection section) => citations.GetValueOrDefault(section, "");
 
     /// <summary>The section whose number, if it has one, comes before this one's own.</summary>
     public OutlineSection CitedUnder(OutlineSection section) =>
@@ -70,7 +81,7 @@ internal sealed class CitationAssigner
     /// <summary>An id that no other sentence has. A new clause elsewhere in the document does not change it.</summary>
     public string NextId(OutlineSection section, string? heading)
     {
-        var stem = NumberOf(section) is { Length: > 0 } number
+        var stem = numbers.GetValueOrDefault(section) is { Length: > 0 } number
             ? Slug(number, '.', number.Length)
             : Slug(heading ?? "", '-', LongestHeading);
         stem = stem.Length > 0 ? stem : "Text";
@@ -82,6 +93,36 @@ internal sealed class CitationAssigner
                 return id;
         }
     }
+
+    // Letters start again within one clause, and so do the items that complete a sentence.
+    private bool IsJoinedToOuter(OutlineSection section) =>
+        section is { Label: { IsBullet: false, IsAttachment: false, Parts: 1 } label, LeadIn: null }
+        && (label.Word.Length > 0 || (label.Mark == '.' && section.Count.Style == NumeralStyle.Decimal))
+        && NumberedAround(section) is not null
+        && !countingOn.Contains(section);
+
+    private static (OutlineSection?, string, NumeralStyle) SeriesOf(OutlineSection section) =>
+        (NumberedAround(section), section.Label!.Word, section.Count.Style);
+
+    // Where a count starts again or leaps, the number of a new part was missed, and the one before no longer holds.
+    private static IEnumerable<OutlineSection> OutOfStep(IEnumerable<OutlineSection> series)
+    {
+        var (last, isOut) = (0, false);
+        foreach (var section in series)
+        {
+            var value = section.Count.Value;
+            isOut |= (value == 1 && last > 1) || value > last + 1 + MostSkipped;
+            last = value;
+            if (isOut)
+                yield return section;
+        }
+    }
+
+    // "Auditors 2".
+    private static string WithHeading(OutlineSection section, string number) =>
+        section.Parent is { Label: null or { IsBullet: true }, Heading.Text: var heading } && !ProseHeuristics.IsDateStamp(heading)
+            ? $"{heading.TrimEnd('.', ':', '?')} {number}"
+            : number;
 
     private static bool IsPlainNumber(OutlineSection section) => section.Label is { IsBullet: false, Word: "", Parts: 1, Mark: '.' };
 

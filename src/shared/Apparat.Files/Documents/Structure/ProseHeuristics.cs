@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace Apparat.Files;
 
 /// <summary>What can be told from words alone: where a sentence ends, and whether a phrase could be a heading.</summary>
-internal static class ProseHeuristics
+internal static partial class ProseHeuristics
 {
     private const int LongestHeading = 140;
     private const int MostNamed = 3;
@@ -16,6 +18,13 @@ internal static class ProseHeuristics
     private static readonly HashSet<string> Conditions = Set(
         "when where unless until except provided however otherwise during after before only subject whereas exception exceptions"
     );
+
+    [GeneratedRegex(
+        @"\b([0-9]{1,4}[-/][0-9]{1,2}[-/][0-9]{2,4}|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\.?,? ([0-9]{1,2}[a-z]*,? )?(19|20)[0-9]{2})\b",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant,
+        Timeout.Infinite
+    )]
+    private static partial Regex Day { get; }
 
     public static HashSet<string> Set(string words) => new(words.Split(' '), StringComparer.OrdinalIgnoreCase);
 
@@ -71,6 +80,9 @@ internal static class ProseHeuristics
     public static string Beginnings(List<string> texts) =>
         string.Join(", ", texts.Take(MostNamed).Select(text => $"\"{string.Join(' ', text.Split(' ').Take(WordsNamed))} ...\""))
         + (texts.Count > MostNamed ? $" and {texts.Count - MostNamed} more" : "");
+
+    /// <summary>Whether a line gives a day, as "Last edited: 4 May 2021" does. It may look like a heading, but names no part.</summary>
+    public static bool IsDateStamp(string text) => Day.IsMatch(text);
 
     public static bool IsCapitals(string text) => !text.Any(char.IsLower);
 
