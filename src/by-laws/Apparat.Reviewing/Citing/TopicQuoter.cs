@@ -35,7 +35,17 @@ internal sealed class TopicQuoter(RuleIndex rules)
         var question = (rule.Key with { Case = rule.Id == RuleIds.Notice ? MeetingKind.Annual : null }).Question;
         var learned = question is { } asked ? rules.Of(rules.Page.LikelyOn(asked)) : [];
         var named = rules.Of(rule.Others).Concat(rules.All).Where(sentence => IsOnItsSubject(sentence, rule));
-        return own.Concat(learned).Concat(named.Where(sentence => MayBeFor(sentence, rule.Key.Body)));
+        named = named.Where(sentence => MayBeFor(sentence, rule.Key.Body));
+        return own.Concat(learned).Concat(rule.Id == RuleIds.Elect ? OnElection(rule.Key.Body, named) : named);
+    }
+
+    // Many sentences speak of some election or appointment. The votes that win mostly stand near the one on who elects.
+    private IEnumerable<RuleSentence> OnElection(string body, IEnumerable<RuleSentence> named)
+    {
+        var question = body == BodyIds.Board && rules.Page.HasMembers ? ChairChosenBy : BoardChosenBy;
+        var electing = rules.Of(BodyIds.IsMain(body) ? rules.Page.LikelyOn(question) : []).ToList();
+        var near = named.Where(sentence => electing.Exists(one => one.Terms.Section == sentence.Terms.Section));
+        return near.Concat(electing.Take(1)).Concat(named).Concat(electing);
     }
 
     private bool MayBeFor(RuleSentence sentence, string body) =>
