@@ -18,7 +18,7 @@ internal sealed class MarkedSums(MeetingRuleKind? part, MeetingForm form)
 
     private string Voters => form.Kind == MeetingKind.Board ? "in office" : "members";
 
-    private List<(decimal Size, string Name)> Wholes => field ??= [.. WholesOf(part).Where(whole => whole.Size > 0)];
+    private List<Whole> Wholes => field ??= [.. WholesOf(part).Where(whole => whole.Size > 0)];
 
     public OpenTopic Topic(string question, IEnumerable<NumberedClause> clauses) =>
         new(question, [.. clauses.Select(clause => clause.With(HasFacts || Told() is not "" ? [.. SumsOn(clause)] : []))], Told());
@@ -68,9 +68,7 @@ internal sealed class MarkedSums(MeetingRuleKind? part, MeetingForm form)
         return new(
             string.Join(
                 ' ',
-                Wholes.Select(whole =>
-                    $"{name} of {Figure(whole.Size)} {whole.Name}{Added()} is {PartOf(whole.Size, whole.Name.Contains("votes", StringComparison.Ordinal) ? _tally.Step : 1)}."
-                )
+                Wholes.Select(whole => $"{name} of {Figure(whole.Size)} {whole.Name}{Added()} is {PartOf(whole.Size, whole.Step)}.")
             )
         );
 
@@ -85,27 +83,29 @@ internal sealed class MarkedSums(MeetingRuleKind? part, MeetingForm form)
         }
     }
 
-    private IEnumerable<(decimal Size, string Name)> WholesOf(MeetingRuleKind? counted)
+    private IEnumerable<Whole> WholesOf(MeetingRuleKind? counted)
     {
         if (counted is not (MeetingRuleKind.Quorum or MeetingRuleKind.Majority or MeetingRuleKind.Request))
             yield break;
         if (counted == MeetingRuleKind.Majority)
         {
             var (least, most) = _tally.Range(MeetingNumber.Cast, heads: false);
-            yield return (least == most && _tally is not { Yes: null, Cast: null, Candidates: [] } ? least : 0, "votes cast");
+            if (least == most && _tally is not { Yes: null, Cast: null, Candidates: [] })
+                yield return new(least, "votes cast", _tally.Step);
             var (inPerson, byProxy) = Attendance;
-            yield return (
-                inPerson is null && _tally.Abstain > 0 ? _tally.Yes + _tally.No + _tally.Abstain ?? 0 : 0,
-                "who voted or abstained"
-            );
-            var present = _tally.Weights is null ? "present" : "votes present";
-            yield return (inPerson ?? 0, byProxy > 0 ? $"{present} in person" : present);
-            yield return (byProxy > 0 ? inPerson + byProxy ?? 0 : 0, $"{present} or by proxy");
+            if (inPerson is null && _tally.Abstain > 0)
+                yield return new(_tally.Yes + _tally.No + _tally.Abstain ?? 0, "who voted or abstained");
+            var (present, step) = _tally.Weights is null ? ("present", 1) : ("votes present", _tally.Step);
+            yield return new(inPerson ?? 0, byProxy > 0 ? $"{present} in person" : present, step);
+            if (byProxy > 0)
+                yield return new(inPerson + byProxy ?? 0, $"{present} or by proxy", step);
         }
-        yield return (_tally.Delegates ?? 0, "delegates");
-        yield return (_tally.Weights is null || counted != MeetingRuleKind.Majority ? _tally.Members ?? 0 : 0, Voters);
-        yield return (_tally.Vacancies > 0 ? _tally.Members + _tally.Vacancies ?? 0 : 0, "seats");
-        yield return (_tally.Weights?.All ?? 0, "votes in all");
+        yield return new(_tally.Delegates ?? 0, "delegates");
+        if (_tally.Weights is null || counted != MeetingRuleKind.Majority)
+            yield return new(_tally.Members ?? 0, Voters);
+        if (_tally.Vacancies > 0)
+            yield return new(_tally.Members + _tally.Vacancies ?? 0, "seats");
+        yield return new(_tally.Weights?.All ?? 0, "votes in all", _tally.Step);
     }
 
     private (decimal? InPerson, decimal ByProxy) Attendance =>
@@ -139,4 +139,9 @@ internal sealed class MarkedSums(MeetingRuleKind? part, MeetingForm form)
 
         static decimal? Some(decimal? number) => number > 0 ? number : null;
     }
+
+    /// <param name="Size">Zero if it is not known.</param>
+    /// <param name="Name">It follows the size.</param>
+    /// <param name="Step">A share is rounded to this: a person, or the least weight of a vote.</param>
+    private sealed record Whole(decimal Size, string Name, decimal Step = 1);
 }
