@@ -90,6 +90,34 @@ public sealed class ReservationFacts : AtTheConsole
     public async Task A_mark_waits_until_that_clause_is_assigned_or_dismissed(string motion, string answer, string mark) =>
         Assert.Contains($"Carried 11-9 {mark}", await Hold(OnSubscription, motion, "1=carried 11-9", answer));
 
+    [Theory]
+    [InlineData("Rule 2 may be changed only if no member votes against.", "amend", CountVerdict.Open)]
+    [InlineData("Every amendment must be confirmed by a vote at the next general meeting.", "amend", CountVerdict.Open)]
+    [InlineData("No amendment takes effect without the consent of the Bishop.", "amend", CountVerdict.Open)]
+    [InlineData("The club is not dissolved so long as seven members vote to keep it.", "amend", CountVerdict.Carried)]
+    [InlineData("Any expenditure above £500 needs the assent of fifteen members.", "ordinary", CountVerdict.Open)]
+    [InlineData("Each member has one vote.", "ordinary", CountVerdict.Carried)]
+    [InlineData("Ten members may call a special meeting.", "ordinary", CountVerdict.Carried)]
+    public void A_limit_that_is_no_majority_is_asked_about(string limit, string decision, CountVerdict verdict)
+    {
+        var rules = With($"These rules may be amended by two thirds of the votes cast.\n\n8. {limit}").Confirm(Amend);
+
+        Assert.Equal(verdict, rules.Count(MeetingKind.Annual, decision, 14, 13, 1).Verdict);
+        Assert.Equal(
+            CountVerdict.Carried,
+            rules.Count(MeetingKind.Annual, decision, 14, 13, 1, new ExceptionAnswer($"{decision}-other", false)).Verdict
+        );
+    }
+
+    [Theory]
+    [InlineData("That we buy a trailer for £900", "Not checked. That depends on a question.")]
+    [InlineData("That the boat be painted", "Holds")]
+    public async Task Such_a_limit_waits_only_on_a_motion_whose_words_may_fall_under_it(string motion, string mark) =>
+        Assert.Contains(
+            $"Carried 11-9 {mark}",
+            await Hold("Any expenditure above £500 needs the assent of fifteen members.", motion, "1=carried 11-9", "ordinary")
+        );
+
     [Fact]
     public async Task A_clause_that_is_added_later_reopens_no_vote()
     {

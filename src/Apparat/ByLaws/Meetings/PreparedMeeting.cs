@@ -47,6 +47,15 @@ internal sealed record PreparedMeeting(string FileName, string[] Notices, bool U
     public PreparedMeeting WithoutLaterQuestions(string decision) =>
         Rules.Find(decision) is { IsOfEarlierDay: true } kept ? this with { Rules = Rules.With(Unreserved(kept)) } : this;
 
+    /// <summary>For one motion. As ordinary business, it is asked only about the limits that its words leave possible.</summary>
+    public PreparedMeeting For(MotionSubject motion) =>
+        Rules.Find(RuleIds.Ordinary) is { OtherLimits: [_, ..] limits } ordinary
+            ? this with
+            {
+                Rules = Rules.With(ordinary with { OtherLimits = [.. limits.Where(motion.MayFallUnder)] }),
+            }
+            : this;
+
     /// <exception cref="ByLawException">The day, the decision or the numbers cannot be right.</exception>
     public MeetingView WorkOut(MeetingForm form)
     {
@@ -75,7 +84,7 @@ internal sealed record PreparedMeeting(string FileName, string[] Notices, bool U
             WithSavedSize(form with { Tally = ReopensNominations ? WithRon(form.Tally) : form.Tally, AsksConditions = true })
         );
 
-    private static RuleRow Unreserved(RuleRow majority) => majority with { Reservations = [], Unassigned = [] };
+    private static RuleRow Unreserved(RuleRow majority) => majority with { Reservations = [], Unassigned = [], OtherLimits = [] };
 
     private static MeetingTally WithRon(MeetingTally tally) =>
         tally with

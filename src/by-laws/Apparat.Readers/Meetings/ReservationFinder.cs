@@ -5,8 +5,6 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
 {
     private const double OtherBody = -0.5;
 
-    private static readonly Subject[] OfMoney = [Subject.Dues, Subject.Spend, Subject.Borrow];
-
     private readonly RuleSearch _search = RuleSearch.At(rules, meeting.Body, meeting.Case);
 
     private List<RuleRow> GivenRules =>
@@ -18,12 +16,26 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
             ? []
             : [.. rules.Requirements.Where(figure => SetsMajority(figure) && !IsAssigned(figure)).GroupBy(figure => figure.Source)];
 
+    // A sentence whose majority was read, for this body or another, is weighed by that figure.
+    private List<RuleSentence> Limits =>
+        field ??= rules.Book.IsReadByModel
+            ? []
+            :
+            [
+                .. new VoteLimitFinder(rules)
+                    .Find()
+                    .Where(_search.MayConcern)
+                    .Except(GivenRules.SelectMany(row => rules.Of(row)))
+                    .Except(rules.Requirements.Where(IsWeighed).Select(figure => figure.Source)),
+            ];
+
     public RuleRow AddTo(RuleRow rule) =>
         rule is { Part: MeetingRuleKind.Majority, HasFigure: true }
             ? rule with
             {
                 Reservations = [.. OnOccasion(rule), .. OnSecondVote(rule)],
                 Unassigned = [.. Unassigned.Where(one => MayReplace(one.Key, rule)).SelectMany(AsRules)],
+                OtherLimits = [.. LimitsOn(rule)],
             }
             : rule;
 
@@ -63,22 +75,26 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
         if (rules.Book.IsReadByModel || IsGiven<RepeatRow>(rule))
             return [];
         return from own in rules.Of(rule).Take(1)
-            from sentence in rules.Around(own, 1).Where(near => near == own || FollowsUp(near, own)).Where(NamesSecondMeeting).Take(1)
+            from sentence in rules
+                .Around(own, 1)
+                .Where(near => near == own || FollowsUp(near, own))
+                .Where(VoteLimitFinder.NamesSecondMeeting)
+                .Take(1)
             select new Reservation(Reservation.OnSecondVote, $"{Question}: {Quoted(sentence)}?", [sentence.Excerpt]);
 
         bool FollowsUp(RuleSentence next, RuleSentence own) =>
             rule.Id != RuleIds.Ordinary && next.Index > own.Index && AreOneParagraph(next, own);
     }
 
-    // A meeting that is held again for lack of a quorum takes no second vote.
-    private static bool NamesSecondMeeting(RuleSentence sentence) =>
-        sentence.Words.Tokens.Index().Any(word => StatedCountReader.CountsMeetings(sentence.Words.Tokens, word.Index))
-        || (sentence.Says.Contains(StepPhrase.TwoMeetings) && !sentence.Subjects.Contains(Subject.Notice))
-        || (
-            sentence.Says.Contains(StepPhrase.LaterMeeting)
-            && sentence.Words.Words.Contains("second")
-            && !sentence.Subjects.Contains(Subject.Quorum)
-        );
+    // A consent that the reader only suspects is told beside the result, and nobody has been asked about it.
+    private IEnumerable<Excerpt> LimitsOn(RuleRow rule)
+    {
+        var asked = rule with { Conditions = rule.Conditions.RemoveAll(condition => condition.Kind == ConditionKind.PossibleConsent) };
+        return Limits.Where(one => VoteLimitFinder.BearsOn(one, rule) && MayReplace(one, asked)).Select(one => one.Excerpt);
+    }
+
+    private bool IsWeighed(StatedCount figure) =>
+        figure.Purpose == CountPurpose.Vote && (SetsMajority(figure) || IsAssigned(figure) || !IsForThisBody(figure));
 
     private bool SetsMajority(StatedCount figure)
     {
@@ -132,7 +148,7 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
         {
             Subject.Elect => true,
             Subject.Remove or Subject.Expel or Subject.Dissolve => matters is not [],
-            _ => matters.Intersect(RuleSearch.CommonMatters).Any() && !sentence.Subjects.Overlaps(OfMoney),
+            _ => matters.Intersect(RuleSearch.CommonMatters).Any() && !sentence.Subjects.Overlaps(VoteLimitFinder.OfMoney),
         };
     }
 

@@ -72,8 +72,8 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
     {
         if (!Gate.MayAffirm(majority.Certainty) || count.Verdict is not (CountVerdict.Carried or CountVerdict.Elected))
             return count;
-        var others = majority.Unassigned.Where(other => Differ(count, countBy(other))).Select(other => other.Sources[0]).Distinct();
-        foreach (var (name, question, sources) in majority.Reservations.AddRange(AskWhichMajority([.. others])))
+        var others = majority.Unassigned.Where(other => Differ(count, countBy(other))).Select(other => other.Sources[0]);
+        foreach (var (name, question, sources) in majority.Reservations.AddRange(AskWhichClause([.. others.Union(majority.OtherLimits)])))
         {
             var id = $"{majority.Id}-{name}";
             if (count.Verdict != CountVerdict.Open)
@@ -85,11 +85,11 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
     /// <summary>The open exceptions of the rule on ties, which has no figure.</summary>
     public CountView CheckTie(CountView count, RuleRow rule) => Numbered(rule).Select(one => one.View).Aggregate(count, Qualify);
 
-    private static Reservation[] AskWhichMajority(ImmutableArray<Excerpt> others)
+    private static Reservation[] AskWhichClause(ImmutableArray<Excerpt> others)
     {
         var question =
             others.Length > MostQuoted
-                ? "Does this vote fall under another clause that sets a majority?"
+                ? "Does this vote fall under another clause that asks for more?"
                 : $"Does this vote fall under {Writing.List(others.Select(one => $"“{one.Quote.TrimEnd('.')}”"), "or")}?";
         return others.IsEmpty ? [] : [new(Reservation.OnOtherMajority, question, others)];
     }

@@ -61,6 +61,9 @@ internal sealed record RuleRow(RuleKey Key, MeetingRuleKind Part) : Row(Key)
     /// <summary>For a majority, those of other sentences that nobody has assigned to a decision, or dismissed.</summary>
     public ImmutableArray<RuleRow> Unassigned { get; init; } = [];
 
+    /// <summary>For a majority, the other sentences that may limit its decision, and by which Apparat cannot count.</summary>
+    public ImmutableArray<Excerpt> OtherLimits { get; init; } = [];
+
     /// <summary>Whether a meeting has kept it, although the document or the saved rule has changed since.</summary>
     public bool IsOfEarlierDay { get; init; }
 

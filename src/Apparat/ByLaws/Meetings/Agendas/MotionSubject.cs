@@ -90,8 +90,11 @@ internal sealed class MotionSubject(string title, string? wording = null)
         rule.Id == RuleIds.Ordinary ? !Kind.IsPlain
         : NamesNoSubject && rule.Id == RuleIds.Amend ? rule.Readings is not []
         : RuleIds.UsualDecisions.Any(known => rule.Id.StartsWith(known, StringComparison.Ordinal))
-            ? MayBe(rule.Id) || SharesSubjectWith(rule)
-        : SharesWordWith(rule) || SharesSubjectWith(rule);
+            ? MayBe(rule.Id) || SharesSubjectWith(WordsOf(rule))
+        : SharesWordWith(WordsOf(rule)) || SharesSubjectWith(WordsOf(rule));
+
+    /// <summary>Whether the words leave it possible that a sentence of the by-laws applies to it.</summary>
+    public bool MayFallUnder(Excerpt sentence) => NamesNoSubject || SharesWordWith(sentence.Quote) || SharesSubjectWith(sentence.Quote);
 
     /// <summary>Whether the words leave it possible that it is one of the usual decisions, such as an amendment.</summary>
     public bool MayBe(string decision) =>
@@ -103,10 +106,10 @@ internal sealed class MotionSubject(string title, string? wording = null)
 
     private static string WordsOf(RuleView rule) => string.Join(' ', rule.Clauses.Select(clause => clause.Quote).Prepend(rule.Title));
 
-    private bool SharesWordWith(RuleView rule) => StemsOf(_words).Intersect(StemsOf(WordsOf(rule))).Except(OfProcedure).Any();
+    private bool SharesWordWith(string clause) => StemsOf(_words).Intersect(StemsOf(clause)).Except(OfProcedure).Any();
 
-    private bool SharesSubjectWith(RuleView rule) =>
-        Array.Exists(Subjects, subject => Has(subject) && ItemReader.Match(WordsOf(rule), subject).Success);
+    private bool SharesSubjectWith(string clause) =>
+        Array.Exists(Subjects, subject => Has(subject) && ItemReader.Match(clause, subject).Success);
 
     private bool Has(string sign) => ItemReader.Match(_words, sign).Success;
 }

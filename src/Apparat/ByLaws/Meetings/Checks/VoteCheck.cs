@@ -14,6 +14,7 @@ internal sealed class VoteCheck
     /// <param name="number">Its number within that; 0 for the last.</param>
     public VoteCheck(PreparedMeeting rules, MeetingRecord meeting, AgendaItem item, int number)
     {
+        rules = rules.For(item.Subject);
         (_rules, _item, Vote) = (rules, item, item[number].Recorded is null ? ResultReader.Understand(item.At(number)) : item[number]);
         _isEarlierBallot = number > 0 && number <= item.Earlier.Count && !Vote.IsAmendment;
         Decision = Vote.Decision
