@@ -50,6 +50,58 @@ public sealed class NumberingFacts
         Assert.Equal(number, DocumentReader.ReadText(text, "rules.md").Clauses[^1].Number);
     }
 
+    [Fact]
+    public void A_star_before_a_number_does_not_hide_it()
+    {
+        const string Text = "#Article X\n\nSection 1. The Board shall:\n\n*a. Meet monthly.\n\n*Section 2. The quorum is five.";
+
+        Assert.Equal(["X.1", "X.1(a)", "X.2"], DocumentReader.ReadText(Text, "rules.txt").Clauses.Select(clause => clause.Number));
+    }
+
+    [Fact]
+    public void A_bare_number_is_one_if_its_first_clause_follows()
+    {
+        var document = DocumentReader.ReadText("11. MEETINGS\n\n11.1 We shall meet.\n\n12 ELECTIONS\n\n12.1 We shall vote.", "rules.txt");
+
+        Assert.Equal(["11.1 [MEETINGS] We shall meet.", "12.1 [ELECTIONS] We shall vote."], document.Cited());
+    }
+
+    [Fact]
+    public void A_list_goes_on_after_a_footnote()
+    {
+        const string Text = """
+                4. The Board is bound by these rules.
+
+                    (1) It shall meet monthly.
+
+            This word has the meaning that the Act gives it.
+
+              (2) Its quorum is five.
+            """;
+
+        Assert.Equal("4(2)", DocumentReader.ReadText(Text, "rules.txt").Clauses[^1].Number);
+    }
+
+    [Fact]
+    public void What_recurs_at_the_edge_of_most_pages_is_left_out()
+    {
+        string[] rules = ["The members elect the Board.", "The quorum is ten.", "The Chair shall preside.", "Oars are blue."];
+        var pages = rules.Select((rule, at) => $"Weir Rowers\n\n{at + 1}. {rule}\n\nAdopted text, sheet {at + 1}\n\f");
+
+        var document = Read("txt", string.Concat(pages));
+
+        Assert.Equal(rules, document.Rules());
+        Assert.DoesNotContain(document.Clauses.SelectMany(clause => clause.Headings), heading => heading.Contains("sheet"));
+    }
+
+    [Fact]
+    public void A_line_that_gives_a_date_leads_into_no_clause()
+    {
+        var document = DocumentReader.ReadText("Last amended:\n2nd June 2013\n\n1. The members elect the Board.", "rules.txt");
+
+        Assert.Null(document.Sentences.Last().LeadIn);
+    }
+
     [Theory]
     [InlineData("Article Twenty-One", "21")]
     [InlineData("ARTICLE TWENTY ONE", "21")]

@@ -22,7 +22,7 @@ internal static class WholeClause
         return around.Where(other =>
             ReferenceEquals(other.Sentence.Clause, own.Sentence.Clause)
             || IsItemOf(own, other)
-            || (Math.Abs(other.Index - own.Index) <= reach && RuleIndex.AreOneClause(other, own))
+            || (Math.Abs(other.Index - own.Index) <= reach && RuleIndex.AreOneClause(other, own) && !IsNamesake(own, other))
         );
     }
 
@@ -42,5 +42,10 @@ internal static class WholeClause
     }
 
     private static bool IsItemOf(RuleSentence own, RuleSentence other) =>
-        other.Sentence.Number.StartsWith($"{own.Sentence.Number}(", StringComparison.Ordinal);
+        other.Sentence.Number.StartsWith($"{own.Sentence.Number}(", StringComparison.Ordinal)
+        && other.Sentence.Clause.Division?.Path.Contains(own.Sentence.Clause.Division) == true;
+
+    // Where lists start again under one heading, several items have the same number.
+    private static bool IsNamesake(RuleSentence own, RuleSentence other) =>
+        own.Sentence.Number == other.Sentence.Number && own.Sentence.Clause.Division != other.Sentence.Clause.Division;
 }

@@ -211,7 +211,7 @@ internal static partial class DocumentReader
         if (OtherText.IsMatch(text))
             throw OtherFormat(into);
         if (ending is ".md" or ".markdown" or ".mdx")
-            MarkdownFormat.Read(TypedChangeResolver.Resolve(text, into), into);
+            MarkdownFormat.Read(TypedChangeResolver.Resolve(text.Replace('\f', ' '), into), into);
         else if (text.StartsWith(@"{\rtf", StringComparison.Ordinal))
             RtfFormat.Read(Encoding.UTF8.GetBytes(text), into);
         else if (ending is ".tex" || (ending is not ".rst" && text.Contains("\n\\begin{document}")))
@@ -225,7 +225,7 @@ internal static partial class DocumentReader
         )
             HtmlFormat.Read(text, into);
         else if (TypedChangeResolver.Resolve(text, into) is var accepted && MarkdownFormat.IsUsedIn(accepted))
-            MarkdownFormat.Read(accepted, into);
+            MarkdownFormat.Read(accepted.Replace('\f', ' '), into);
         else
             PlainTextFormat.Read(accepted, into);
     }

@@ -19,7 +19,11 @@ internal static class TextFile
     ];
 
     /// <summary>The text of a file; null, with a diagnostic, if it is too long or no text. A warning tells if its letters had to be guessed.</summary>
-    public static string? Read(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics)
+    public static string? Read(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics) =>
+        ReadPages(path, bytes, diagnostics) is { } text ? text.Replace('\f', ' ') : null;
+
+    /// <summary>The same with its form feeds, which tell where pages begin.</summary>
+    private static string? ReadPages(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics)
     {
         if (bytes.Length > MostBytes)
         {
@@ -31,16 +35,18 @@ internal static class TextFile
             );
             return null;
         }
-        return OfAnySize(path, bytes, diagnostics);
+        return Decode(path, bytes, diagnostics, otherRepair: "") is { } text
+            ? PlainText.WithoutFence(string.Join('\f', text.Split('\f').Select(PlainText.Of)))
+            : null;
     }
 
-    /// <summary>For a caller that only looks into a file, or that shows the warning itself.</summary>
+    /// <summary>For a caller that only looks into a file, or that shows the warning itself. Form feeds stay.</summary>
     internal static string? ReadQuietly(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics)
     {
         (var choices, ReadingChoices.Current) = (ReadingChoices.Current, new([]));
         try
         {
-            return Read(path, bytes, diagnostics);
+            return ReadPages(path, bytes, diagnostics);
         }
         finally
         {

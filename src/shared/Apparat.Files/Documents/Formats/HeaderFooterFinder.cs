@@ -6,6 +6,8 @@ namespace Apparat.Files;
 internal static partial class HeaderFooterFinder
 {
     private const int FewestLinesOnAPage = 20;
+    private const int FewestPages = 3;
+    private const int LinesAtAnEdge = 4;
 
     [GeneratedRegex(
         @"^\s*(page [0-9]{1,4}( (of|/) [0-9]{1,4})?|[-–—] ?[0-9]{1,4} ?[-–—]|[0-9]{1,4} \| ?p ?a ?g ?e)\s*$",
@@ -19,7 +21,7 @@ internal static partial class HeaderFooterFinder
     /// <summary>What stays the same in a running head from page to page.</summary>
     public static string WithoutDigits(string text) => string.Concat(text.Where(c => !char.IsAsciiDigit(c) && c != ' '));
 
-    /// <summary>The lines of a text that are page numbers, or that recur next to most of them.</summary>
+    /// <summary>The lines of a text that are page numbers, or that recur next to most of them or at the edge of most pages.</summary>
     public static HashSet<int> InText(string[] lines)
     {
         var filled = Enumerable.Range(0, lines.Length).Where(i => !string.IsNullOrWhiteSpace(lines[i])).ToList();
@@ -42,6 +44,21 @@ internal static partial class HeaderFooterFinder
             .GroupBy(k => lines[filled[k]].Trim())
             .Where(same => same.Count() > Math.Max(1, numbers.Count / 2))
             .SelectMany(same => same);
-        return [.. numbers.Concat(heads).Select(k => filled[k])];
+        return [.. numbers.Concat(heads).Select(k => filled[k]), .. AtPageBreaks(lines, filled)];
+    }
+
+    // Text that was taken from a PDF has a form feed where each page begins.
+    private static IEnumerable<int> AtPageBreaks(string[] lines, List<int> filled)
+    {
+        var breaks = Enumerable.Range(0, lines.Length).Where(i => lines[i].Contains('\f')).ToList();
+        var edges =
+            from pageBreak in breaks
+            let first = filled.BinarySearch(pageBreak) is var found && found < 0 ? ~found : found
+            from place in Enumerable.Range(-LinesAtAnEdge, 2 * LinesAtAnEdge)
+            where first + place >= 0 && first + place < filled.Count
+            let line = filled[first + place]
+            where NumberingLabel.Read(lines[line].Trim()) is null
+            group line by (place, WithoutDigits(lines[line].Trim()));
+        return breaks.Count < FewestPages ? [] : edges.Where(same => 2 * same.Count() > breaks.Count).SelectMany(same => same);
     }
 }

@@ -45,6 +45,9 @@ internal sealed record NumberingLabel(string Word, string Numeral, char Mark, in
             return new("", "", sign, 2);
         if (text is ['•', ..])
             return Bullet with { Length = 1 };
+        // A star or a hash may mark the clauses that a parent body prescribes.
+        if (text is ['*' or '#', '(' or >= 'A', ..])
+            return Read(text[1..]) is { IsBullet: false } starred ? starred with { Length = starred.Length + 1 } : null;
         return From(NumberingLabelGrammar.Worded.Match(text))
             ?? From(NumberingLabelGrammar.Unspaced.Match(text))
             ?? (From(NumberingLabelGrammar.Plain.Match(text)) is { Meanings: not [(NumeralStyle.Word, _)] } plain ? plain : null);

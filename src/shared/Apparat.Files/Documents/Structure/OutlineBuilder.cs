@@ -117,6 +117,7 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
                 continue;
             if (label.IsBullet && NumberingLabel.Read(passage.Text) is not null)
                 continue;
+            PrepareFor(label);
             Open(
                 ParentSectionFinder.Numbered(
                     current,
@@ -133,6 +134,16 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
             current.LabelOffset = offset;
         }
         return passage;
+    }
+
+    private void PrepareFor(NumberingLabel label)
+    {
+        // A footnote or the edge of a page may have seemed to end the list that this number goes on with.
+        if (Sections is [.., var last] && !ParentSectionFinder.CountsOn(current, label) && ParentSectionFinder.CountsOn(last, label))
+            current = last;
+        // "Last amended:" has got its date, and leads into no clause after that.
+        else if (current is { Parent.Label: null, LeadIn: not null, LastParagraph.Text: var item } && ProseHeuristics.IsDateStamp(item))
+            current.Parent.LastParagraph = null;
     }
 
     // After "h", only what follows tells the ninth letter from the first Roman number.
@@ -172,7 +183,11 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
             && passage.Text[label.Numeral.Length..] is [':', ..]
             && !ProseHeuristics.IsStatement(words)
             && !ProseHeuristics.IsTopic(words);
-        if (level == 0 && !passage.Format.IsNumbered && (isListed || isNote || (value != lastBareNumber + 1 && !isInserted && !isHeading)))
+        var isSure =
+            level > 0
+            || passage.Format.IsNumbered
+            || NumberingLabel.Read(ahead.FirstOrDefault()?.Text ?? "")?.Numeral == $"{label.Numeral}.1";
+        if (!isSure && (isListed || isNote || (value != lastBareNumber + 1 && !isInserted && !isHeading)))
             return null;
         lastBareNumbers[series] = value;
         return label;

@@ -36,6 +36,14 @@ internal static class ParentSectionFinder
         };
     }
 
+    /// <summary>Whether a number counts on from a section, or from one around it.</summary>
+    public static bool CountsOn(OutlineSection section, NumberingLabel label) =>
+        section.Path.Any(outer =>
+            outer.Label is { } own
+            && (own.Word, own.Mark, own.Parts) == (label.Word, label.Mark, label.Parts)
+            && label.Meanings.Contains((outer.Count.Style, outer.Count.Value + 1))
+        );
+
     public static OutlineSection Headed(OutlineSection current, PlacedText heading, int level)
     {
         // Where a format does not mark its headings, capitals rank higher, and so does bold type with a number.
