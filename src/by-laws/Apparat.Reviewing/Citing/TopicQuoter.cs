@@ -36,7 +36,21 @@ internal sealed class TopicQuoter(RuleIndex rules)
         var learned = question is { } asked ? rules.Of(rules.Page.LikelyOn(asked)) : [];
         var named = rules.Of(rule.Others).Concat(rules.All).Where(sentence => IsOnItsSubject(sentence, rule));
         named = named.Where(sentence => MayBeFor(sentence, rule.Key.Body));
-        return own.Concat(learned).Concat(rule.Id == RuleIds.Elect ? OnElection(rule.Key.Body, named) : named);
+        return own.Concat(learned)
+            .Concat(rule.Id == RuleIds.Elect ? OnElection(rule.Key.Body, named) : OnHolder(rule).Take(1).Concat(named));
+    }
+
+    // The rules may give the decision to another body, or name no majority for it.
+    private IEnumerable<RuleSentence> OnHolder(RuleRow rule)
+    {
+        RuleQuestion[] questions = rule.Id switch
+        {
+            RuleIds.Amend => [MembersAmend, BoardAmends],
+            RuleIds.Remove => [MembersRemove, BoardRemoves],
+            RuleIds.Expel => [ExpelledBy],
+            _ => [],
+        };
+        return BodyIds.IsMain(rule.Key.Body) ? questions.SelectMany(rules.Answering) : [];
     }
 
     // Many sentences speak of some election or appointment. The votes that win mostly stand near the one on who elects.
