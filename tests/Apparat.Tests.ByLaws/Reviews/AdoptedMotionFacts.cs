@@ -141,6 +141,21 @@ public sealed class AdoptedMotionFacts
         Assert.Equal(id == Cure.TermLimits.Id, Open(amended).Chain().Likely == ChainEnd.Circle);
     }
 
+    [Theory]
+    [InlineData(nameof(SafeguardKind.ConsentToAmend), $"{Quorums}|The Board may amend these by-laws by a two-thirds vote.")]
+    [InlineData(nameof(SafeguardKind.ConsentToAdd), $"{Usual}|The Board may appoint further directors.")]
+    [InlineData(nameof(SafeguardKind.WaitingPeriod), $"{Usual}|Anybody becomes a member by paying the dues.")]
+    public void An_added_condition_creates_no_finding(string kind, string clauses)
+    {
+        var (text, last) = (Club(clauses), clauses.Split('|')[^1]);
+        var change = new TestedChange(new(Enum.Parse<SafeguardKind>(kind)), DocumentChain.RulesOf(Open(text).Reading, Cancel));
+
+        var amended = text.Replace(last, $"{last} {AddedCondition.For(change)}");
+
+        Assert.NotEqual(text, amended);
+        Assert.Empty(FindingsOf(amended).Except(FindingsOf(text)));
+    }
+
     [Fact]
     public void A_further_approval_is_no_way_to_amend_alone()
     {
