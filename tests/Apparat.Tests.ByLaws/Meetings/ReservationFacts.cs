@@ -118,6 +118,22 @@ public sealed class ReservationFacts : AtTheConsole
             await Hold("Any expenditure above £500 needs the assent of fifteen members.", motion, "1=carried 11-9", "ordinary")
         );
 
+    [Theory]
+    [InlineData("No resolution binds the club without the support of a score of members.", "That the boat be painted")]
+    [InlineData("The fixing of subscriptions is reserved to a special meeting.", "That the yearly fee be raised")]
+    [InlineData("The boathouse shall not be let to strangers.", "That the boathouse be let to the scouts")]
+    public async Task A_condition_on_all_business_or_on_the_words_of_the_motion_is_asked_about(string limit, string motion) =>
+        Assert.Contains("Carried 11-9 Not checked. That depends on a question.", await Hold(limit, motion, "1=carried 11-9", "ordinary"));
+
+    [Theory]
+    [InlineData("That the budget be ratified", "Not checked. It seems to fail.")]
+    [InlineData("That the boat be painted", "Fails.")]
+    public async Task Another_clause_may_also_ask_for_less(string motion, string mark) =>
+        Assert.Contains(
+            $"Carried 9-11 {mark}",
+            await Hold("The budget stands unless all the members object.", motion, "1=carried 9-11", "ordinary")
+        );
+
     [Fact]
     public async Task A_clause_that_is_added_later_reopens_no_vote()
     {

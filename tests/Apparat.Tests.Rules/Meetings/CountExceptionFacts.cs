@@ -24,7 +24,7 @@ public sealed class CountExceptionFacts
     [Theory]
     [InlineData(null, "has 10. That holds unless the answer to this is yes: Is it urgent? (clause 9) Or to this: Is it late?")]
     [InlineData(false, "has 10. That holds unless the answer to this is yes: Is it late?")]
-    [InlineData(true, "The usual rule does not hold in this case. Read the clause (clause 9).")]
+    [InlineData(true, "The figures do not settle this case. Read the clause (clause 9).")]
     public void Exceptions_without_a_figure_follow_the_verdict(bool? applies, string text) =>
         Assert.EndsWith(text, Count(TenVotes with { Exceptions = [Urgent, new("Is it late?", [])] }, Answered(Vote(10, 0), applies)).Text);
 

@@ -73,6 +73,6 @@ END
   await page.getByLabel("For", { exact: true }).fill("20");
   await page.getByLabel("Against", { exact: true }).fill("5");
   await page.getByLabel("Does it change rule 3?").selectOption("yes");
-  await page.getByText("The usual rule does not hold in this case").waitFor();
+  await page.getByText("The figures do not settle this case").waitFor();
   await inspect("exception");
 });

@@ -48,13 +48,14 @@ internal sealed record PreparedMeeting(string FileName, string[] Notices, bool U
         Rules.Find(decision) is { IsOfEarlierDay: true } kept ? this with { Rules = Rules.With(Unreserved(kept)) } : this;
 
     /// <summary>For one motion. As ordinary business, it is asked only about the limits that its words leave possible.</summary>
-    public PreparedMeeting For(MotionSubject motion) =>
-        Rules.Find(RuleIds.Ordinary) is { OtherLimits: [_, ..] limits } ordinary
-            ? this with
-            {
-                Rules = Rules.With(ordinary with { OtherLimits = [.. limits.Where(motion.MayFallUnder)] }),
-            }
-            : this;
+    public PreparedMeeting For(MotionSubject motion)
+    {
+        var ordinary = Rules.Find(RuleIds.Ordinary)!;
+        var limits = ordinary
+            .OtherLimits.Except(ordinary.LimitsOnSomeMotions)
+            .Concat(ordinary.LimitsOnSomeMotions.Where(motion.MayFallUnder));
+        return this with { Rules = Rules.With(ordinary with { OtherLimits = [.. limits] }) };
+    }
 
     /// <exception cref="ByLawException">The day, the decision or the numbers cannot be right.</exception>
     public MeetingView WorkOut(MeetingForm form)

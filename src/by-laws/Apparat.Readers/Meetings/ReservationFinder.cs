@@ -7,6 +7,8 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
 
     private readonly RuleSearch _search = RuleSearch.At(rules, meeting.Body, meeting.Case);
 
+    private readonly VoteLimitFinder _limits = new(rules);
+
     private List<RuleRow> GivenRules =>
         field ??= [.. rules.Book.Meetings.Append(meeting).SelectMany(one => one.Rows).Where(row => row.IsGiven)];
 
@@ -22,22 +24,26 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
             ? []
             :
             [
-                .. new VoteLimitFinder(rules)
+                .. _limits
                     .Find()
                     .Where(_search.MayConcern)
                     .Except(GivenRules.SelectMany(row => rules.Of(row)))
                     .Except(rules.Requirements.Where(IsWeighed).Select(figure => figure.Source)),
             ];
 
-    public RuleRow AddTo(RuleRow rule) =>
-        rule is { Part: MeetingRuleKind.Majority, HasFigure: true }
-            ? rule with
-            {
-                Reservations = [.. OnOccasion(rule), .. OnSecondVote(rule)],
-                Unassigned = [.. Unassigned.Where(one => MayReplace(one.Key, rule)).SelectMany(AsRules)],
-                OtherLimits = [.. LimitsOn(rule)],
-            }
-            : rule;
+    public RuleRow AddTo(RuleRow rule)
+    {
+        if (rule is not { Part: MeetingRuleKind.Majority, HasFigure: true })
+            return rule;
+        var limits = LimitsBeside(rule);
+        return rule with
+        {
+            Reservations = [.. OnOccasion(rule), .. OnSecondVote(rule)],
+            Unassigned = [.. Unassigned.Where(one => MayReplace(one.Key, rule)).SelectMany(AsRules)],
+            OtherLimits = [.. limits.Where(one => _limits.BearsOn(one, rule)).Select(one => one.Excerpt)],
+            LimitsOnSomeMotions = [.. limits.Where(one => _limits.DependsOnWords(one, rule)).Select(one => one.Excerpt)],
+        };
+    }
 
     private static bool AreOneParagraph(RuleSentence one, RuleSentence other) =>
         ReferenceEquals(one.Sentence.Clause, other.Sentence.Clause);
@@ -87,10 +93,10 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
     }
 
     // A consent that the reader only suspects is told beside the result, and nobody has been asked about it.
-    private IEnumerable<Excerpt> LimitsOn(RuleRow rule)
+    private List<RuleSentence> LimitsBeside(RuleRow rule)
     {
         var asked = rule with { Conditions = rule.Conditions.RemoveAll(condition => condition.Kind == ConditionKind.PossibleConsent) };
-        return Limits.Where(one => VoteLimitFinder.BearsOn(one, rule) && MayReplace(one, asked)).Select(one => one.Excerpt);
+        return Limits.FindAll(one => !IsShownWith(asked, one) && (rule.Id != RuleIds.Ordinary || !IsOnOtherDecision(one, rule)));
     }
 
     private bool IsWeighed(StatedCount figure) =>
@@ -132,11 +138,13 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
 
     private bool MayReplace(RuleSentence sentence, RuleRow rule)
     {
-        var asked = rule.AllSources.Concat(rule.NotCounted).Any(source => source.Id == sentence.Passage.Id);
-        var wasShown = !rule.MayNeedMore && rules.Of(rule).Any(own => AreOneParagraph(own, sentence));
         var isOverruled = IsOrdinaryOfThisMeeting(rule) && new UncitedFigureChecker(rules, meeting, _search).IsForThisCase(sentence);
-        return !asked && !wasShown && !isOverruled && !IsOnOtherDecision(sentence, rule);
+        return !IsShownWith(rule, sentence) && !isOverruled && !IsOnOtherDecision(sentence, rule);
     }
+
+    private bool IsShownWith(RuleRow rule, RuleSentence sentence) =>
+        rule.AllSources.Concat(rule.NotCounted).Any(source => source.Id == sentence.Passage.Id)
+        || (!rule.MayNeedMore && rules.Of(rule).Any(own => AreOneParagraph(own, sentence)));
 
     // A sentence that names a usual decision has assigned itself, and the words of a motion tell whether it may be of that kind.
     private static bool IsOnOtherDecision(RuleSentence sentence, RuleRow rule)

@@ -1,8 +1,8 @@
 namespace Apparat.Readers;
 
 /// <summary>
-/// Finds the sentences that may stand between enough votes and a result. A limit has many wordings, so it is enough that one counts
-/// people, or sets a condition, where it speaks of a vote or a decision.
+/// Finds the sentences that may stand between the votes and a result. A limit has many wordings, so it is enough that one has a number or
+/// sets a condition, and is about the decision or the motion.
 /// </summary>
 internal sealed class VoteLimitFinder(RuleIndex rules)
 {
@@ -10,16 +10,42 @@ internal sealed class VoteLimitFinder(RuleIndex rules)
 
     public static readonly Subject[] OfMoney = [Subject.Dues, Subject.Spend, Subject.Borrow];
 
-    private static readonly Subject[] OfProcedure = [Subject.Quorum, Subject.Request, Subject.Call, Subject.Unmet, Subject.Tie];
+    private static readonly Subject[] OfProcedure =
+    [
+        Subject.Quorum,
+        Subject.Request,
+        Subject.Call,
+        Subject.Unmet,
+        Subject.Tie,
+        Subject.Notice,
+    ];
 
+    /// <summary>All that may limit some vote.</summary>
     public IEnumerable<RuleSentence> Find() =>
-        rules.All.Where(MayBeLimit).Except(rules.Book.Rows.Where(row => row is SizeRow or SeatRow).SelectMany(row => rules.Of(row)));
+        rules
+            .All.Where(sentence => !sentence.IsFragment && !sentence.Subjects.Overlaps(OfProcedure) && Restricts(sentence))
+            .Except(rules.Book.Rows.Where(row => row is SizeRow or SeatRow).SelectMany(row => rules.Of(row)));
 
-    /// <summary>Any business may be taken for ordinary.</summary>
-    public static bool BearsOn(RuleSentence limit, RuleRow majority) =>
-        DecisionSubjects.Grave.Contains(majority.Matter)
-            ? limit.AboutMatter(majority.Matter) >= RuleSentence.Clearly || (majority.Matter == Subject.Amend && SpeaksOfChange(limit))
-            : majority.Id == RuleIds.Ordinary;
+    /// <summary>Whether one of them is worth a question, if nothing is known of the motion but its decision.</summary>
+    public bool BearsOn(RuleSentence limit, RuleRow majority) =>
+        majority.Matter switch
+        {
+            Subject.Elect => HasShare(limit) && IsOnVote(limit) && limit.About(Subject.Elect) > 0,
+            _ when IsOnAllBusiness(limit) => true,
+            _ when majority.Id == RuleIds.Ordinary => NamesSecondMeeting(limit)
+                || limit.Cues.Contains(Cue.Blocks)
+                || (CountsPeople(limit) && (IsOnVote(limit) || limit.Subjects.Overlaps(OfMoney))),
+            { } matter when DecisionSubjects.Grave.Contains(matter) => IsOn(matter, limit, majority) && !HasOnlyAPeriod(limit),
+            _ => false,
+        };
+
+    /// <summary>A share is asked about whatever the motion says, as any other majority is.</summary>
+    public bool DependsOnWords(RuleSentence limit, RuleRow majority) =>
+        majority.Id == RuleIds.Ordinary && !IsOnAllBusiness(limit) && !(HasShare(limit) && BearsOn(limit, majority));
+
+    // "No resolution binds the club unless …".
+    private static bool IsOnAllBusiness(RuleSentence sentence) =>
+        sentence.Words.Tokens is [{ Symbol: "no" }, { Symbol: "business" or "resolution" or "decision" }, ..];
 
     /// <summary>A meeting that is held again for lack of a quorum takes no second vote.</summary>
     public static bool NamesSecondMeeting(RuleSentence sentence) =>
@@ -31,27 +57,37 @@ internal sealed class VoteLimitFinder(RuleIndex rules)
             && !sentence.Subjects.Contains(Subject.Quorum)
         );
 
-    private static bool SpeaksOfChange(RuleSentence sentence) => sentence.Says.Contains(StepPhrase.Amending);
-
-    private bool MayBeLimit(RuleSentence sentence)
-    {
-        if (sentence.IsFragment || sentence.Subjects.Overlaps(OfProcedure))
-            return false;
-        var needsAssent = sentence.Cues.Contains(Cue.Approval) || sentence.OnCounting.Contains(MeetingPhrase.Consent);
-        var isOnVote = needsAssent || sentence.Subjects.Contains(Subject.Vote);
-        var isOnGraveMatter = sentence.Subjects.Overlaps(DecisionSubjects.Grave) || SpeaksOfChange(sentence);
-        return (CountsPeople(sentence.Words.Tokens) && (isOnVote || isOnGraveMatter || sentence.Subjects.Overlaps(OfMoney)))
-            || (isOnGraveMatter && isOnVote && (needsAssent || sentence.SetsCondition))
-            || sentence.Cues.Contains(Cue.Blocks)
-            || NamesSecondMeeting(sentence);
-    }
+    private static bool Restricts(RuleSentence sentence) =>
+        sentence.SetsCondition
+        || IsOnVote(sentence)
+        || NamesSecondMeeting(sentence)
+        || sentence.Subjects.Overlaps(DecisionSubjects.Occasions)
+        || sentence.Words.Tokens.Any(IsFigure);
 
     // "One" is mostly that of "one vote each".
-    private bool CountsPeople(Token[] words) =>
-        words
-            .Index()
-            .Any(word =>
-                word.Item is { Symbol: Token.Share or Token.Number, Count: not null } and not { Symbol: Token.Number, Value: 1 }
-                && rules.TermsOf([.. words.Skip(word.Index + 1).Take(LongestNoun)]).Any(term => term.Role is not null || term.Word == "vot")
-            );
+    private static bool IsFigure(Token word) => word is { Symbol: Token.Share } or { Symbol: Token.Number, Value: > 1 };
+
+    private static bool HasShare(RuleSentence sentence) => sentence.Words.Tokens.Has(Token.Share);
+
+    private static bool IsOnVote(RuleSentence sentence) =>
+        sentence.Subjects.Contains(Subject.Vote)
+        || sentence.Cues.Contains(Cue.Approval)
+        || sentence.OnCounting.Contains(MeetingPhrase.Consent);
+
+    // It is among the deadlines.
+    private static bool HasOnlyAPeriod(RuleSentence sentence) => sentence.Words.Tokens.Has(Token.Length) && !IsOnVote(sentence);
+
+    private bool IsOn(Subject matter, RuleSentence sentence, RuleRow majority) =>
+        sentence.AboutMatter(matter) >= RuleSentence.Clearly
+        || (matter == Subject.Amend && sentence.Says.Contains(StepPhrase.Amending) && (IsOnVote(sentence) || sentence.SetsCondition))
+        || rules.Of(majority).Any(own => own.Index + 1 == sentence.Index && sentence.Stems.Contains("claus"));
+
+    private bool CountsPeople(RuleSentence sentence)
+    {
+        var words = sentence.Words.Tokens;
+        return HasShare(sentence) || words.Index().Any(word => IsFigure(word.Item) && NamesVoters(words.Skip(word.Index + 1)));
+
+        bool NamesVoters(IEnumerable<Token> after) =>
+            rules.TermsOf([.. after.Take(LongestNoun)]).Any(term => term.Role is not null || term.Word == "vot");
+    }
 }

@@ -95,7 +95,8 @@ internal sealed class WholeClauseReader(RuleIndex rules, ResolvedMeetingRules me
     private bool HasUnusedPerson(RuleSentence sentence, RuleRow rule, List<Row> users)
     {
         var isOwn = Cites(rule, sentence);
-        if (!isOwn && users is not [])
+        // The clause of an election also says who takes the chair, and who counts.
+        if (!isOwn && (users is not [] || (rule.Matter == Subject.Elect && !sentence.SetsCondition)))
             return false;
         var words = ParsedText.Of(WithoutConference(sentence.Sentence.Text)).Tokens;
         var terms = rules.TermsOf(words);

@@ -21,6 +21,9 @@ internal enum Circumstance
     /// <summary>Its numbers are said to be those of the members, and not of delegates.</summary>
     CountsMembers,
 
+    /// <summary>The chair has declared the motion carried.</summary>
+    IsDeclaredCarried,
+
     /// <summary>Nobody broke the tie on a motion.</summary>
     NoCastingVote,
 }

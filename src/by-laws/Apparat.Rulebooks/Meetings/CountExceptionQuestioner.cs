@@ -70,16 +70,25 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
     /// <param name="countBy">Counts again with another majority in its place.</param>
     public CountView CheckReserved(CountView count, RuleRow majority, Func<RuleRow, CountView> countBy)
     {
-        if (!Gate.MayAffirm(majority.Certainty) || count.Verdict is not (CountVerdict.Carried or CountVerdict.Elected))
+        if (!Gate.MayAffirm(majority.Certainty))
             return count;
         var others = majority.Unassigned.Where(other => Differ(count, countBy(other))).Select(other => other.Sources[0]);
-        foreach (var (name, question, sources) in majority.Reservations.AddRange(AskWhichClause([.. others.Union(majority.OtherLimits)])))
+        // Another clause may also ask for less, and the chair may have gone by it.
+        if (count.Verdict == CountVerdict.Lost && form.Circumstances.Contains(Circumstance.IsDeclaredCarried))
+            return AskWhichClause([.. majority.OtherLimits.Union(majority.Id == RuleIds.Ordinary ? others : [])])
+                .Select(ViewOf)
+                .Aggregate(count, Qualify);
+        if (count.Verdict is not (CountVerdict.Carried or CountVerdict.Elected))
+            return count;
+        foreach (var reservation in majority.Reservations.AddRange(AskWhichClause([.. others.Union(majority.OtherLimits)])))
         {
-            var id = $"{majority.Id}-{name}";
             if (count.Verdict != CountVerdict.Open)
-                count = AwaitAnswer(count, new(id, question, [.. sources], Applies(id)));
+                count = AwaitAnswer(count, ViewOf(reservation));
         }
         return count;
+
+        ExceptionView ViewOf(Reservation open) =>
+            new($"{majority.Id}-{open.Name}", open.Question, [.. open.Sources], Applies($"{majority.Id}-{open.Name}"));
     }
 
     /// <summary>The open exceptions of the rule on ties, which has no figure.</summary>
@@ -89,7 +98,7 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
     {
         var question =
             others.Length > MostQuoted
-                ? "Does this vote fall under another clause that asks for more?"
+                ? "Does this vote fall under another clause that may decide it?"
                 : $"Does this vote fall under {Writing.List(others.Select(one => $"“{one.Quote.TrimEnd('.')}”"), "or")}?";
         return others.IsEmpty ? [] : [new(Reservation.OnOtherMajority, question, others)];
     }
@@ -224,7 +233,7 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
         view.Applies switch
         {
             _ when count.Verdict == CountVerdict.Open => count,
-            true => Withhold(count, view, $"The usual rule does not hold in this case. Read the clause{Excerpt.Cite(view.Clauses)}.", []),
+            true => Withhold(count, view, $"The figures do not settle this case. Read the clause{Excerpt.Cite(view.Clauses)}.", []),
             false => count with { Exceptions = [.. count.Exceptions, view] },
             null => count.Marked($" [Not settled: {view.Question}]") with
             {

@@ -64,6 +64,9 @@ internal sealed record RuleRow(RuleKey Key, MeetingRuleKind Part) : Row(Key)
     /// <summary>For a majority, the other sentences that may limit its decision, and by which Apparat cannot count.</summary>
     public ImmutableArray<Excerpt> OtherLimits { get; init; } = [];
 
+    /// <summary>For the ordinary majority, the sentences that matter only to a motion whose words may fall under them.</summary>
+    public ImmutableArray<Excerpt> LimitsOnSomeMotions { get; init; } = [];
+
     /// <summary>Whether a meeting has kept it, although the document or the saved rule has changed since.</summary>
     public bool IsOfEarlierDay { get; init; }
 

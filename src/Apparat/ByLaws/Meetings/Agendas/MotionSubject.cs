@@ -94,7 +94,7 @@ internal sealed class MotionSubject(string title, string? wording = null)
         : SharesWordWith(WordsOf(rule)) || SharesSubjectWith(WordsOf(rule));
 
     /// <summary>Whether the words leave it possible that a sentence of the by-laws applies to it.</summary>
-    public bool MayFallUnder(Excerpt sentence) => NamesNoSubject || SharesWordWith(sentence.Quote) || SharesSubjectWith(sentence.Quote);
+    public bool MayFallUnder(Excerpt sentence) => SharesWordWith(sentence.Quote) || SharesSubjectWith(sentence.Quote);
 
     /// <summary>Whether the words leave it possible that it is one of the usual decisions, such as an amendment.</summary>
     public bool MayBe(string decision) =>

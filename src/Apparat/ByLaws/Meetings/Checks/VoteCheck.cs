@@ -28,6 +28,8 @@ internal sealed class VoteCheck
         try
         {
             var form = ToCount(room) with { Decision = Decision, Exceptions = Vote.Exceptions };
+            if (Vote is { IsDeclared: true, Words.Sense: DeclaredSense.Carried })
+                form = form with { Circumstances = [.. form.Circumstances, Circumstance.IsDeclaredCarried] };
             (View, Form) = (rules.WorkOut(form), form);
         }
         catch (ByLawException refusal)
