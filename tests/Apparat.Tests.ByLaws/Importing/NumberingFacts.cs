@@ -27,9 +27,9 @@ public sealed class NumberingFacts
     }
 
     [Theory]
-    [InlineData("Section 1. The members shall elect the Board.", "1", "VI.1-2")]
-    [InlineData("Last edited: 4 May 2021\n\nSection 1. The members shall elect the Board.", "1", "VI.1-2")]
-    [InlineData("Section 17. The members shall elect the Board.", "17", "VI.17")]
+    [InlineData("Section 1. The members shall elect the Board.", "Section 1", "VI.1-2")]
+    [InlineData("Last edited: 4 May 2021\n\nSection 1. The members shall elect the Board.", "Section 1", "VI.1-2")]
+    [InlineData("Section 17. The members shall elect the Board.", "Section 17", "VI.17")]
     [InlineData("Section 4. The members shall elect the Board.", "VI.4", "VI.4")]
     public void A_count_that_starts_again_or_leaps_is_not_cited_under_the_article_before(string last, string number, string id)
     {
@@ -92,6 +92,20 @@ public sealed class NumberingFacts
 
         Assert.Equal(rules, document.Rules());
         Assert.DoesNotContain(document.Clauses.SelectMany(clause => clause.Headings), heading => heading.Contains("sheet"));
+    }
+
+    [Theory]
+    [InlineData("The quorum is 20 members.|The quorum is 5 members.|The quorum is 12 members.|The quorum is 9 members.", "\n\f")]
+    [InlineData("The quorum is ten.|Oars are blue.", "\n\f\n\f\n\f\n")]
+    public void A_rule_at_the_edge_of_a_page_stays(string rules, string pageBreak) =>
+        Assert.Equal(rules.Split('|'), Read("txt", rules.Replace("|", pageBreak) + pageBreak).Rules());
+
+    [Fact]
+    public void An_item_with_a_date_does_not_end_its_list()
+    {
+        const string Text = "The Board shall not:\n\n(a) sell the land that was bought in May 2019;\n\n(b) amend these rules.";
+
+        Assert.Equal("The Board shall not:", DocumentReader.ReadText(Text, "rules.txt").Sentences.Last().LeadIn?.Text);
     }
 
     [Fact]

@@ -53,6 +53,9 @@ public sealed class PdfCoverFacts
     [InlineData("170 579 m 186 587 l 186 588 l 170 580 l h f ", "")]
     [InlineData("", "<< /Subtype /Ink /InkList [[170 582 178 584 186 582]] /Rect [168 578 188 588] >>")]
     [InlineData("", "<< /Subtype /Line /L [170 583 186 583] /Rect [168 578 188 588] >>")]
+    [InlineData("", "<< /Subtype /Line /L [170 583 186 583] /Rect [168 578 188 588] >>] /CropBox [20 40 600 800] /More [")]
+    [InlineData("", "<< /Subtype /Line /L [170 583 186 583] /Rect [168 578 188 588] >>] /Rotate 90 /More [")]
+    [InlineData("", "<< /Subtype /Line /L [170 583 186 583] /Rect [168 578 188 588] >>] /Rotate 180 /More [")]
     public void A_sentence_under_the_stroke_of_a_pen_is_set_aside(string over, string annotation)
     {
         var document = DocumentReader.Read(Pdf([Text + over], annotation), "a.pdf");
@@ -71,6 +74,14 @@ public sealed class PdfCoverFacts
 
         Assert.Equal([Good, Quorum], document.Rules());
         Assert.Empty(document.Notices);
+    }
+
+    [Fact]
+    public void A_highlighter_strikes_nothing_out()
+    {
+        const string Marker = "<< /Subtype /Ink /C [1 1 0.6] /InkList [[170 582 186 583]] /Rect [168 578 188 588] >>";
+
+        Assert.Equal([Good, Quorum], DocumentReader.Read(Pdf([Text], Marker), "a.pdf").Rules());
     }
 
     [Theory]

@@ -159,7 +159,7 @@ internal sealed class SavedVersions(
     private bool HasLostASentence(SavedAnswer saved) =>
         saved.Seen?.Where(mark => mark[0] != Place).ToList() is [_, _, ..] seen
         && Find(saved) is [_, ..] sentences
-        && seen.Except(sentences.SelectMany(one => passages.MarksAround(one, seen.Contains))).Any();
+        && seen.Except(passages.MarksOfHeadings).Except(sentences.SelectMany(one => passages.MarksAround(one, seen.Contains))).Any();
 
     // The place of each quotation, or the default. The same words quoted twice stand for two places.
     private List<ImmutableArray<Passage>> Quoted(SavedAnswer saved)

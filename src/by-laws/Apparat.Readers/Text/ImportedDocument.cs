@@ -109,16 +109,9 @@ internal sealed record ImportedDocument(
             );
         var all = document.Clauses.SelectMany(clause => clause.Sentences.Select(sentence => (Clause: clause, Sentence: sentence))).ToList();
         var (rules, aside) = (all.FindAll(s => !s.Clause.IsNote), new SentenceReading(SentenceStatus.Aside));
-        var sentences = all.Zip(Keys(all), (s, key) => new ImportedSentence(key, s.Clause, s.Sentence, aside)
-            {
-                // The title of the whole document adds nothing to the number of a clause.
-                Heading =
-                    s.Clause.Headings is [.., var last]
-                    && (last != document.Title || s.Clause.Number.Length == 0)
-                    && (last == document.Title || !ProseHeuristics.IsDateStamp(last))
-                        ? last
-                        : "",
-            });
+        var sentences = all.Zip(Keys(all), (s, key) =>
+            new ImportedSentence(key, s.Clause, s.Sentence, aside) { Heading = HeadingOf(s.Clause, document.Title) }
+        );
         var headings = document.Clauses.SelectMany(c => c.Headings).Distinct();
         var law = Laws.Propose([
             .. headings.Prepend(document.Title).Select(ParsedText.Of),
@@ -146,6 +139,15 @@ internal sealed record ImportedDocument(
         {
             HasBuiltInReading = false,
         };
+    }
+
+    // Neither the title of the whole document nor a date adds anything to the number of a clause.
+    private static string HeadingOf(DocumentClause clause, string title)
+    {
+        var heading = clause.Headings.LastOrDefault(one => !ProseHeuristics.IsDateStamp(one));
+        return clause.Number.Length == 0 ? heading ?? clause.Headings.LastOrDefault("")
+            : heading is null || heading == title ? ""
+            : heading;
     }
 
     private static List<SourceSentence> SourcesOf(List<(DocumentClause Clause, DocumentSentence Sentence)> rules)

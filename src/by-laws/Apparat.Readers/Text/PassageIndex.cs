@@ -13,6 +13,7 @@ internal sealed class PassageIndex
     private const int MarkLength = 6;
 
     private readonly string _title;
+    private readonly IReadOnlyList<string> _runningHeads;
     private readonly ImportedSentence[] _sentences;
     private readonly Dictionary<string, int> _byId;
     private readonly ILookup<string?, ImportedSentence> _items;
@@ -23,6 +24,7 @@ internal sealed class PassageIndex
 
     public PassageIndex(ImportedDocument document)
     {
+        _runningHeads = document.Document.RunningHeads;
         _sentences = [.. document.Sentences.Where(s => !s.Clause.IsNote)];
         _title = document.Document.Title;
         _byId = _sentences.Index().ToDictionary(s => s.Item.Id, s => s.Index);
@@ -114,10 +116,14 @@ internal sealed class PassageIndex
             ]
             : field;
 
-    /// <summary>The marks of the headings and of the parts of the title. Another format may give one as a sentence, as the head of a page.</summary>
+    /// <summary>The marks of the headings, the running heads and the parts of the title. Another format may give one as a sentence.</summary>
     public HashSet<string> MarksOfHeadings =>
         field ??= [
-            .. _sentences.SelectMany(s => s.Clause.Headings).Union(PartsOfTitle()).Select(text => MarkOf(ImportedDocument.Digest(text))),
+            .. _sentences
+                .SelectMany(s => s.Clause.Headings)
+                .Union(PartsOfTitle())
+                .Union(_runningHeads)
+                .Select(text => MarkOf(ImportedDocument.Digest(text))),
         ];
 
     /// <summary>Whether the same words also stand in another place.</summary>

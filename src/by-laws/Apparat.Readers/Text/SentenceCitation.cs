@@ -4,7 +4,7 @@ namespace Apparat.Readers;
 internal static class SentenceCitation
 {
     public static string Of(string id, string number, string heading, int page) =>
-        IsByHeading(number, heading) ? $"“{number}”"
+        IsByHeading(number, heading) || number.Contains(' ', StringComparison.Ordinal) ? $"“{number}”"
         : number.Length > 0 ? $"clause {number}"
         : heading.Length > 0 ? $"the section “{heading}”"
         : page > 0 ? Invariant($"page {page}")

@@ -18,6 +18,9 @@ internal sealed record Document(string FileName, string Title, IReadOnlyList<Doc
     /// <summary>Whether it has commands that Apparat does not know, which may print headings and numbers.</summary>
     internal bool HasUnknownMarkup { get; init; }
 
+    /// <summary>The lines of a plain text that were left out, since they recur on its pages.</summary>
+    internal IReadOnlyList<string> RunningHeads { get; init; } = [];
+
     /// <summary>Why only a language model can read its rules; null if it is in English.</summary>
     internal string? LanguageProblem { get; init; }
 

@@ -43,6 +43,8 @@ internal sealed class ExtractedLineCollector(string fileName, CancellationToken 
 
     public bool HasUnknownMarkup { get; set; }
 
+    public List<string> RunningHeads { get; } = [];
+
     public string FileName => fileName;
 
     public CancellationToken Cancel => cancel;

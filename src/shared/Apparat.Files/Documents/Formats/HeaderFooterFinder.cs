@@ -6,6 +6,7 @@ namespace Apparat.Files;
 internal static partial class HeaderFooterFinder
 {
     private const int FewestLinesOnAPage = 20;
+    private const int LongestHead = 200;
     private const int FewestPages = 3;
     private const int LinesAtAnEdge = 4;
 
@@ -16,7 +17,10 @@ internal static partial class HeaderFooterFinder
     )]
     private static partial Regex PageNumber { get; }
 
-    public static bool IsPageNumber(string text) => text.Length < 200 && PageNumber.IsMatch(text);
+    [GeneratedRegex("[0-9]{1,4}", RegexOptions.None, Timeout.Infinite)]
+    private static partial Regex Number { get; }
+
+    public static bool IsPageNumber(string text) => text.Length < LongestHead && PageNumber.IsMatch(text);
 
     /// <summary>What stays the same in a running head from page to page.</summary>
     public static string WithoutDigits(string text) => string.Concat(text.Where(c => !char.IsAsciiDigit(c) && c != ' '));
@@ -50,15 +54,27 @@ internal static partial class HeaderFooterFinder
     // Text that was taken from a PDF has a form feed where each page begins.
     private static IEnumerable<int> AtPageBreaks(string[] lines, List<int> filled)
     {
-        var breaks = Enumerable.Range(0, lines.Length).Where(i => lines[i].Contains('\f')).ToList();
-        var edges =
-            from pageBreak in breaks
-            let first = filled.BinarySearch(pageBreak) is var found && found < 0 ? ~found : found
+        var breaks = Enumerable.Range(0, lines.Length).SelectMany(line => Enumerable.Repeat(line, lines[line].AsSpan().Count('\f')));
+        var pages = breaks
+            .Select((line, number) => (Number: number, First: filled.BinarySearch(line) is var found && found < 0 ? ~found : found))
+            .DistinctBy(page => page.First)
+            .ToList();
+        var edges = (
+            from page in pages
             from place in Enumerable.Range(-LinesAtAnEdge, 2 * LinesAtAnEdge)
-            where first + place >= 0 && first + place < filled.Count
-            let line = filled[first + place]
-            where NumberingLabel.Read(lines[line].Trim()) is null
-            group line by (place, WithoutDigits(lines[line].Trim()));
-        return breaks.Count < FewestPages ? [] : edges.Where(same => 2 * same.Count() > breaks.Count).SelectMany(same => same);
+            where page.First + place >= 0 && page.First + place < filled.Count
+            let line = filled[page.First + place]
+            let text = lines[line].Trim()
+            where text.Length < LongestHead && NumberingLabel.Read(text) is null
+            select (Line: line, Place: place, Words: WithoutDigits(text), Figures: SumOfNumbers(text), Page: page.Number)
+        ).ToList();
+        // Its figures are the same on each page, or one of them counts the pages.
+        return edges
+            .GroupBy(edge => (edge.Place, edge.Words, edge.Figures))
+            .Concat(edges.GroupBy(edge => (edge.Place, edge.Words, edge.Figures - edge.Page)))
+            .Where(same => same.Count() >= FewestPages && 2 * same.Count() > pages.Count)
+            .SelectMany(same => same, (_, edge) => edge.Line);
     }
+
+    private static int SumOfNumbers(string text) => Number.Matches(text).Sum(digits => ClauseNumerals.Whole(digits.Value) ?? 0);
 }

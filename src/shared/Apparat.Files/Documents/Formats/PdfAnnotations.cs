@@ -10,6 +10,7 @@ namespace Apparat.Files;
 internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] Corners, string Text)> Filled)
 {
     private const int MostMarkings = 2000;
+    private const double MostSheer = 0.6;
 
     /// <summary>The boxes that are laid over the page.</summary>
     public List<PdfPaint> Covers { get; } = [];
@@ -28,11 +29,8 @@ internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] 
                 {
                     Data: "StrikeOut" or "Widget" or "Caret" or "FreeText" or "Square" or "Redact" or "Ink" or "Line" or "PolyLine"
                 };
-        IEnumerable<PdfStroke> StrokesThrough(IToken? line)
-        {
-            var numbers = (Resolved(line) as ArrayToken)?.Data.OfType<NumericToken>() ?? [];
-            return PdfStroke.Through([.. numbers.Chunk(2).Select(pair => new PdfPoint(pair[0].Data, pair[^1].Data))]);
-        }
+        double[] NumbersIn(IToken? array) =>
+            [.. (Resolved(array) as ArrayToken)?.Data.OfType<NumericToken>().Select(one => one.Data) ?? []];
 
         var markings = new PdfAnnotations([], []);
         // PdfPig takes the comments that LibreOffice writes for damage, so it is asked only where that matters.
@@ -45,7 +43,17 @@ internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] 
             if (note.Type == AnnotationType.StrikeOut)
                 markings.Struck.AddRange(note.QuadPoints.Take(MostMarkings).Select(quad => quad.Points.ToArray()).DefaultIfEmpty(corners));
             var lines = (Entry(entries, "InkList") as ArrayToken)?.Data ?? [];
-            markings.Strokes.AddRange(lines.Append(Entry(entries, "L")).Append(Entry(entries, "Vertices")).SelectMany(StrokesThrough));
+            var isHighlight =
+                NumbersIn(Entry(entries, "C")) is [var red, var green, var blue] && PdfStroke.IsPale(red, green, blue)
+                || Entry(entries, "CA") is NumericToken { Data: < MostSheer };
+            if (!isHighlight && NumbersIn(Entry(entries, "Rect")) is [_, _, _, _] frame)
+                markings.Strokes.AddRange(
+                    lines
+                        .Append(Entry(entries, "L"))
+                        .Append(Entry(entries, "Vertices"))
+                        .SelectMany(line => PdfStroke.Through(OnThePage(NumbersIn(line), frame, note.Rectangle)))
+                        .Take(PdfStroke.MostOnAPage + 1 - markings.Strokes.Count)
+                );
             var isFilled = Entry(entries, "IC") is ArrayToken { Length: > 0 } && Entry(entries, "CA") is not NumericToken { Data: < 1 };
             if (isFilled || Entry(entries, "Subtype") is NameToken { Data: "FreeText" or "Redact" })
                 markings.Covers.Add(new(PdfPaintRecorder.Around(corners), int.MaxValue, IsOpaque: true));
@@ -61,6 +69,20 @@ internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] 
                 markings.Filled.Add((corners, text));
         }
         return markings;
+    }
+
+    // PdfPig has moved and turned the frame of a note as it does the letters, but not the points in it.
+    private static List<PdfPoint> OnThePage(double[] numbers, double[] stored, PdfRectangle frame)
+    {
+        var (left, bottom) = (Math.Min(stored[0], stored[2]), Math.Min(stored[1], stored[3]));
+        var (origin, (sin, cos)) = (frame.BottomLeft, Math.SinCos(double.DegreesToRadians(frame.Rotation)));
+        return
+        [
+            .. from pair in numbers.Chunk(2)
+            let x = pair[0] - left
+            let y = pair[^1] - bottom
+            select new PdfPoint(origin.X + (x * cos) - (y * sin), origin.Y + (x * sin) + (y * cos)),
+        ];
     }
 
     private static string? TextOf(IToken? value) => (value as StringToken)?.Data ?? (value as HexToken)?.Data;

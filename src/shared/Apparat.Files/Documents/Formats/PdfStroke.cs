@@ -11,6 +11,8 @@ internal readonly record struct PdfStroke(PdfPoint From, PdfPoint To)
     /// <summary>In points. A thinner level line is typeset, and strikes out or underlines for certain.</summary>
     public const double ThinnestBar = 1.6;
 
+    public const int MostOnAPage = 100_000;
+
     private const double ThickestBar = 5;
 
     /// <summary>A pen's stroke may be stored as a filled outline. A taller one is a drawing or a watermark.</summary>
@@ -27,6 +29,11 @@ internal readonly record struct PdfStroke(PdfPoint From, PdfPoint To)
 
     public static IEnumerable<PdfStroke> Through(IReadOnlyList<PdfPoint> points) =>
         points.Zip(points.Skip(1), (from, to) => new PdfStroke(from, to));
+
+    public static bool IsPale(double red, double green, double blue) => red + green + blue > 3 * Pale;
+
+    public bool ComesWithin(double reach, double height) =>
+        Math.Min(From.Y, To.Y) < height + reach && Math.Max(From.Y, To.Y) > height - reach;
 
     public double DistanceTo(PdfPoint point)
     {
@@ -56,5 +63,6 @@ internal readonly record struct PdfStroke(PdfPoint From, PdfPoint To)
             _ => [],
         };
 
-    private static bool IsDark(IColor? colour) => colour is not PatternColor && colour?.ToRGBValues() is not (> Pale, > Pale, > Pale);
+    private static bool IsDark(IColor? colour) =>
+        colour is null || (colour is not PatternColor && colour.ToRGBValues() is var (red, green, blue) && !IsPale(red, green, blue));
 }

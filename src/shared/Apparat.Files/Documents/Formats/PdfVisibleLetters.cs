@@ -32,8 +32,7 @@ internal sealed class PdfVisibleLetters
             if (!under.Key.IsWhite)
                 Unsure.UnionWith([.. patch, .. Neighbours([.. under])]);
         }
-        List<PdfStroke> strokes = [.. PdfStroke.On(page).Concat(added).TakeLast(MostPaints)];
-        Unsure.UnionWith(Letters.Where(letter => strokes is not [] && IsOfAWord(letter) && IsCrossed(letter, strokes)));
+        Unsure.UnionWith(CrossedBy([.. added.Concat(PdfStroke.On(page)).Take(PdfStroke.MostOnAPage + 1)]));
     }
 
     public List<Letter> Letters { get; }
@@ -56,16 +55,27 @@ internal sealed class PdfVisibleLetters
         return new(((start.X + end.X) / 2) - (rise * sin), ((start.Y + end.Y) / 2) + (rise * cos));
     }
 
-    private static bool IsCrossed(Letter letter, List<PdfStroke> strokes)
-    {
-        var middle = MiddleOf(letter);
-        return strokes.Exists(stroke => stroke.DistanceTo(middle) < CoreOfALetter * letter.PointSize);
-    }
-
     private static bool Holds(PdfRectangle box, Letter letter) => Holds(box, MiddleOf(letter));
 
     private static bool Holds(PdfRectangle box, PdfPoint point) =>
         point.X > box.Left && point.X < box.Right && point.Y > box.Bottom && point.Y < box.Top;
+
+    // With too many strokes to look at, any letter may lie under one.
+    private IEnumerable<Letter> CrossedBy(List<PdfStroke> strokes)
+    {
+        if (strokes.Count is 0 or > PdfStroke.MostOnAPage)
+            return strokes is [] ? [] : Letters;
+        var rows = Letters
+            .Where(IsOfAWord)
+            .Select(letter => (Letter: letter, Middle: MiddleOf(letter)))
+            .GroupBy(one => Math.Round(one.Middle.Y));
+        return from row in rows
+            let reach = 1 + (CoreOfALetter * row.Max(one => one.Letter.PointSize))
+            let near = strokes.FindAll(stroke => stroke.ComesWithin(reach, row.Key))
+            from one in row
+            where near.Exists(stroke => stroke.DistanceTo(one.Middle) < CoreOfALetter * one.Letter.PointSize)
+            select one.Letter;
+    }
 
     // The words beside a hole in a line, or else those above and below it.
     private List<Letter> Neighbours(List<Letter> covered)

@@ -27,6 +27,7 @@ internal static partial class PlainTextFormat
             .ToList();
         var width = Math.Max(NarrowestWrap, lengths.ElementAtOrDefault(lengths.Count * 9 / 10));
         var furniture = HeaderFooterFinder.InText(lines);
+        into.RunningHeads.AddRange(furniture.Select(line => ExtractedLineCollector.Folded(lines[line])));
         var before = "";
         for (var i = 0; i < lines.Length; i++)
         {

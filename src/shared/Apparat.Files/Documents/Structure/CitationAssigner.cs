@@ -118,11 +118,11 @@ internal sealed class CitationAssigner
         }
     }
 
-    // "Auditors 2".
+    // "Auditors 2", or else "Section 2".
     private static string WithHeading(OutlineSection section, string number) =>
         section.Parent is { Label: null or { IsBullet: true }, Heading.Text: var heading } && !ProseHeuristics.IsDateStamp(heading)
             ? $"{heading.TrimEnd('.', ':', '?')} {number}"
-            : number;
+            : $"{Writing.Capital(section.Label!.Word)} {number}".TrimStart();
 
     private static bool IsPlainNumber(OutlineSection section) => section.Label is { IsBullet: false, Word: "", Parts: 1, Mark: '.' };
 

@@ -73,6 +73,7 @@ internal static class DocumentAssembler
             Notices = [.. extraction.Notices, .. NoticesOfAsides(clauses)],
             Unread = extraction.Unread,
             HasUnknownMarkup = extraction.HasUnknownMarkup,
+            RunningHeads = extraction.RunningHeads,
             Divisions = [.. divisions.Values],
         };
     }

@@ -15,6 +15,7 @@ internal static class DocumentJoiner
             Notices = [.. parts.SelectMany(part => part.Notices.Select(notice => About(part, notice)))],
             Divisions = [.. parts.SelectMany(part => part.Divisions)],
             HasUnknownMarkup = parts.Any(part => part.HasUnknownMarkup),
+            RunningHeads = [.. parts.SelectMany(part => part.RunningHeads)],
             LanguageProblem = parts.Select(part => part.LanguageProblem).FirstOrDefault(problem => problem is not null),
             Unread = [.. parts.SelectMany(part => part.Unread.Select(unread => unread with { Notice = About(part, unread.Notice) }))],
         };

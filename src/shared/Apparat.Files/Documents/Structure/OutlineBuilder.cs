@@ -138,12 +138,17 @@ internal sealed partial class OutlineBuilder(Dictionary<string, double> ranks)
 
     private void PrepareFor(NumberingLabel label)
     {
+        if (ParentSectionFinder.CountsOn(current, label))
+            return;
         // A footnote or the edge of a page may have seemed to end the list that this number goes on with.
-        if (Sections is [.., var last] && !ParentSectionFinder.CountsOn(current, label) && ParentSectionFinder.CountsOn(last, label))
+        if (Sections is [.., var last] && ParentSectionFinder.CountsOn(last, label))
             current = last;
         // "Last amended:" has got its date, and leads into no clause after that.
         else if (current is { Parent.Label: null, LeadIn: not null, LastParagraph.Text: var item } && ProseHeuristics.IsDateStamp(item))
-            current.Parent.LastParagraph = null;
+        {
+            current = current.Parent;
+            current.LastParagraph = null;
+        }
     }
 
     // After "h", only what follows tells the ninth letter from the first Roman number.

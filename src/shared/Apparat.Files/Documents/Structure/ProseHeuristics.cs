@@ -20,11 +20,11 @@ internal static partial class ProseHeuristics
     );
 
     [GeneratedRegex(
-        @"\b([0-9]{1,4}[-/][0-9]{1,2}[-/][0-9]{2,4}|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\.?,? ([0-9]{1,2}[a-z]*,? )?(19|20)[0-9]{2})\b",
+        @"^([^:0-9]{1,40}: |(\w+ )?\w+ed (on )?)?([0-9]{1,2}[a-z]* )?([0-9]{1,4}[-/][0-9]{1,2}[-/][0-9]{2,4}|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\.?,? ([0-9]{1,2}[a-z]*,? )?(19|20)[0-9]{2})\.?$",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant,
         Timeout.Infinite
     )]
-    private static partial Regex Day { get; }
+    private static partial Regex DateStamp { get; }
 
     public static HashSet<string> Set(string words) => new(words.Split(' '), StringComparer.OrdinalIgnoreCase);
 
@@ -81,8 +81,8 @@ internal static partial class ProseHeuristics
         string.Join(", ", texts.Take(MostNamed).Select(text => $"\"{string.Join(' ', text.Split(' ').Take(WordsNamed))} ...\""))
         + (texts.Count > MostNamed ? $" and {texts.Count - MostNamed} more" : "");
 
-    /// <summary>Whether a line gives a day, as "Last edited: 4 May 2021" does. It may look like a heading, but names no part.</summary>
-    public static bool IsDateStamp(string text) => Day.IsMatch(text);
+    /// <summary>Whether a line only gives a day, as "Last edited: 4 May 2021" does. It may look like a heading, but names no part.</summary>
+    public static bool IsDateStamp(string text) => DateStamp.IsMatch(text);
 
     public static bool IsCapitals(string text) => !text.Any(char.IsLower);
 
