@@ -111,6 +111,7 @@ public sealed class ReservationFacts : AtTheConsole
 
     [Theory]
     [InlineData("That we buy a trailer for £900", "Not checked. That depends on a question.")]
+    [InlineData("Motion 3", "Not checked.")]
     [InlineData("That the boat be painted", "Holds")]
     public async Task Such_a_limit_waits_only_on_a_motion_whose_words_may_fall_under_it(string motion, string mark) =>
         Assert.Contains(
@@ -133,6 +134,28 @@ public sealed class ReservationFacts : AtTheConsole
             $"Carried 9-11 {mark}",
             await Hold("The budget stands unless all the members object.", motion, "1=carried 9-11", "ordinary")
         );
+
+    [Theory]
+    [InlineData("Abstentions count as votes against.", "carried, 9 for, 6 against, 5 abstained", "Not checked. That depends")]
+    [InlineData("Abstentions count as votes against.", "carried, 16 for, 2 against, 2 abstained", "Holds")]
+    [InlineData("The chair shall have no second or casting vote.", "carried, 10-10, casting vote for", "Not checked. That depends")]
+    [InlineData("The chair shall have a casting vote.", "carried, 10-10, casting vote for", "Holds")]
+    [InlineData("If the votes are equally divided, the motion is carried.", "carried, 10-10", "Not checked. It seems to fail")]
+    [InlineData("The chair shall have a casting vote.", "carried, 10-10", "Fails")]
+    public async Task A_clause_on_what_this_vote_has_besides_its_figures_is_asked_about(string clause, string result, string mark) =>
+        Assert.Contains(mark, await Hold(clause, "That the boat be painted", $"1={result}", "ordinary"));
+
+    [Theory]
+    [InlineData("Voting by proxy is not permitted.", "--present 20 --proxies 4", "Not checked. That depends")]
+    [InlineData("Voting by proxy is not permitted.", "--present 20", "Holds")]
+    [InlineData("The quorum at a special general meeting is 25 members.", "--present 20 --kind special", "Not checked. That depends")]
+    [InlineData("At an adjourned meeting the members present shall be a quorum.", "--present 8 --kind adjourned", "Not checked. It seems")]
+    public async Task So_is_one_on_its_proxies_or_on_the_quorum_of_its_kind_of_meeting(string clause, string room, string mark)
+    {
+        string[] vote = ["--confirm", "ordinary", "--add", "That the boat be painted", "--vote", "1=carried 6-2"];
+
+        Assert.Contains(mark, await Say(["meeting", Rules(clause), .. $"--members 50 {room} --confirm quorum=10@5".Split(' '), .. vote]));
+    }
 
     [Fact]
     public async Task A_clause_that_is_added_later_reopens_no_vote()
@@ -157,7 +180,7 @@ public sealed class ReservationFacts : AtTheConsole
             .Ask(question, cancel: TestContext.Current.CancellationToken);
 
         Assert.Equal((null, false), (answer.Verdict, answer.MeetsRule));
-        Assert.Contains(condition, answer.Text);
+        Assert.Contains(condition.TrimEnd('.'), answer.Text);
     }
 
     [Fact]

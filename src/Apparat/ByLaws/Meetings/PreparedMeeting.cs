@@ -43,13 +43,29 @@ internal sealed record PreparedMeeting(string FileName, string[] Notices, bool U
     public PreparedMeeting After(SavedVersions versions) =>
         versions.Change is { } change ? this with { Change = change, Notices = [.. Notices.Except([$"{change}"])] } : this;
 
-    /// <summary>For a vote that left nothing open on its day. Words that were amended since then raise no question about it.</summary>
-    public PreparedMeeting WithoutLaterQuestions(string decision) =>
-        Rules.Find(decision) is { IsOfEarlierDay: true } kept ? this with { Rules = Rules.With(Unreserved(kept)) } : this;
+    /// <summary>For a vote that left nothing open on its day. Words that were amended or found since then raise no question about it.</summary>
+    public PreparedMeeting WithoutLaterQuestions(string decision, bool hasAnswers) =>
+        Rules.Find(decision) switch
+        {
+            { IsOfEarlierDay: true } kept => this with { Rules = Rules.With(Unreserved(kept)) },
+            { } same when !hasAnswers => this with
+            {
+                Rules = Rules.With(
+                    same with
+                    {
+                        OtherLimits = [],
+                        Reservations = same.Reservations.RemoveAll(open => open.OnlyWith is not null),
+                    }
+                ),
+            },
+            _ => this,
+        };
 
     /// <summary>For one motion. As ordinary business, it is asked only about the limits that its words leave possible.</summary>
     public PreparedMeeting For(MotionSubject motion)
     {
+        if (motion.NamesNoSubject)
+            return this;
         var ordinary = Rules.Find(RuleIds.Ordinary)!;
         var limits = ordinary
             .OtherLimits.Except(ordinary.LimitsOnSomeMotions)
@@ -81,7 +97,7 @@ internal sealed record PreparedMeeting(string FileName, string[] Notices, bool U
 
     private MeetingPlanner PlannerFor(MeetingForm form) =>
         new(
-            Rules.WithEach(Gate.WithoutGuess),
+            (form.Motion is { } words ? For(new(words)) : this).Rules.WithEach(Gate.WithoutGuess),
             WithSavedSize(form with { Tally = ReopensNominations ? WithRon(form.Tally) : form.Tally, AsksConditions = true })
         );
 

@@ -18,18 +18,22 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
             ? []
             : [.. rules.Requirements.Where(figure => SetsMajority(figure) && !IsAssigned(figure)).GroupBy(figure => figure.Source)];
 
-    // A sentence whose majority was read, for this body or another, is weighed by that figure.
-    private List<RuleSentence> Limits =>
+    // A language model has read the whole document, so none of its sentences is left over.
+    private List<RuleSentence> Open =>
         field ??= rules.Book.IsReadByModel
             ? []
-            :
-            [
-                .. _limits
-                    .Find()
-                    .Where(_search.MayConcern)
-                    .Except(GivenRules.SelectMany(row => rules.Of(row)))
-                    .Except(rules.Requirements.Where(IsWeighed).Select(figure => figure.Source)),
-            ];
+            : [.. rules.All.Where(_search.MayConcern).Except(GivenRules.SelectMany(row => rules.Of(row)))];
+
+    // A majority that was read, for this body or another, is weighed by its figure. A protected rule has a question of its own.
+    private List<RuleSentence> Limits =>
+        field ??= [
+            .. _limits
+                .Among(Open)
+                .Except(rules.Requirements.Where(IsWeighed).Select(figure => figure.Source))
+                .Except(meeting.Entrenchment is { IsEntrenched: true } protection ? rules.Of(protection).Take(1) : []),
+        ];
+
+    private List<Reservation> OnFacts => field ??= [.. new VoteFactQuestions(rules, meeting, Open).All()];
 
     public RuleRow AddTo(RuleRow rule)
     {
@@ -38,8 +42,8 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
         var limits = LimitsBeside(rule);
         return rule with
         {
-            Reservations = [.. OnOccasion(rule), .. OnSecondVote(rule)],
-            Unassigned = [.. Unassigned.Where(one => MayReplace(one.Key, rule)).SelectMany(AsRules)],
+            Reservations = [.. OnOccasion(rule), .. OnSecondVote(rule), .. OnFacts],
+            Unassigned = [.. Unassigned.Where(one => MayReplace(one.Key, rule)).SelectMany(one => AsRules(one, rule))],
             OtherLimits = [.. limits.Where(one => _limits.BearsOn(one, rule)).Select(one => one.Excerpt)],
             LimitsOnSomeMotions = [.. limits.Where(one => _limits.DependsOnWords(one, rule)).Select(one => one.Excerpt)],
         };
@@ -49,8 +53,6 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
         ReferenceEquals(one.Sentence.Clause, other.Sentence.Clause);
 
     private static bool IsOrdinaryOfThisMeeting(RuleRow rule) => rule is { Id: RuleIds.Ordinary, Key.Case: not null, IsDraft: false };
-
-    private static string Quoted(RuleSentence sentence) => $"“{sentence.Passage.Quote.TrimEnd('.')}”";
 
     private bool IsGiven<T>(RuleRow rule)
         where T : WayRow => rules.Book.Rows.OfType<T>().Any(row => row.IsGiven && row.Body == rule.Key.Body && row.Way == rule.Id);
@@ -86,7 +88,7 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
                 .Where(near => near == own || FollowsUp(near, own))
                 .Where(VoteLimitFinder.NamesSecondMeeting)
                 .Take(1)
-            select new Reservation(Reservation.OnSecondVote, $"{Question}: {Quoted(sentence)}?", [sentence.Excerpt]);
+            select new Reservation(Reservation.OnSecondVote, $"{Question}: {Reservation.Quoted([sentence.Excerpt])}?", [sentence.Excerpt]);
 
         bool FollowsUp(RuleSentence next, RuleSentence own) =>
             rule.Id != RuleIds.Ordinary && next.Index > own.Index && AreOneParagraph(next, own);
@@ -96,7 +98,19 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
     private List<RuleSentence> LimitsBeside(RuleRow rule)
     {
         var asked = rule with { Conditions = rule.Conditions.RemoveAll(condition => condition.Kind == ConditionKind.PossibleConsent) };
-        return Limits.FindAll(one => !IsShownWith(asked, one) && (rule.Id != RuleIds.Ordinary || !IsOnOtherDecision(one, rule)));
+        var ownLists = rules.Of(rule).Select(OpeningOf).ToHashSet();
+        return Limits.FindAll(one =>
+            !IsShownWith(asked, one) && !ownLists.Contains(OpeningOf(one)) && (rule.Id != RuleIds.Ordinary || !IsOnOtherDecision(one, rule))
+        );
+    }
+
+    // A list is quoted whole with its rule.
+    private static string OpeningOf(RuleSentence item)
+    {
+        var sentence = item.Sentence.Sentence;
+        while (sentence.LeadIn is { } leadIn)
+            sentence = leadIn;
+        return sentence.Id;
     }
 
     private bool IsWeighed(StatedCount figure) =>
@@ -160,6 +174,11 @@ internal sealed class ReservationFinder(RuleIndex rules, ResolvedMeetingRules me
         };
     }
 
-    private IEnumerable<RuleRow> AsRules(IEnumerable<StatedCount> figures) =>
-        figures.Select(figure => _search.Fill(_search.Draft(RuleIds.Ordinary, MeetingRuleKind.Majority), [figure]));
+    private IEnumerable<RuleRow> AsRules(IEnumerable<StatedCount> figures, RuleRow beside) =>
+        from figure in figures
+        let isOnSameMatter = beside.Id == RuleIds.Ordinary || _limits.BearsOn(figure.Source, beside)
+        select _search.Fill(_search.Draft(RuleIds.Ordinary, MeetingRuleKind.Majority), [figure]) with
+        {
+            Matters = isOnSameMatter ? [beside.Id] : [],
+        };
 }

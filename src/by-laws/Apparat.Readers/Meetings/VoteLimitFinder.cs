@@ -18,12 +18,13 @@ internal sealed class VoteLimitFinder(RuleIndex rules)
         Subject.Unmet,
         Subject.Tie,
         Subject.Notice,
+        Subject.Adjourn,
     ];
 
-    /// <summary>All that may limit some vote.</summary>
-    public IEnumerable<RuleSentence> Find() =>
-        rules
-            .All.Where(sentence => !sentence.IsFragment && !sentence.Subjects.Overlaps(OfProcedure) && Restricts(sentence))
+    /// <summary>Those that may limit some vote.</summary>
+    public IEnumerable<RuleSentence> Among(IEnumerable<RuleSentence> sentences) =>
+        sentences
+            .Where(sentence => !sentence.IsFragment && !sentence.Subjects.Overlaps(OfProcedure) && Restricts(sentence))
             .Except(rules.Book.Rows.Where(row => row is SizeRow or SeatRow).SelectMany(row => rules.Of(row)));
 
     /// <summary>Whether one of them is worth a question, if nothing is known of the motion but its decision.</summary>

@@ -5,6 +5,10 @@ namespace Apparat.Rulebooks;
 /// <param name="Means">"by lot" or "on a casting vote".</param>
 internal sealed record BrokenTie(string[] Winners, string Means)
 {
+    public const string ByLot = "by lot";
+
+    public bool IsByLot => Means == ByLot;
+
     /// <summary>The candidates between whom a lot or one more vote would decide.</summary>
     public static string[] LevelIn(CountResult result, MeetingTally tally) =>
         result.Verdict == CountVerdict.NobodyElected

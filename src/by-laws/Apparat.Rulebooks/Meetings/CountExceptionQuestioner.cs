@@ -3,7 +3,7 @@ namespace Apparat.Rulebooks;
 /// <summary>Puts the exceptions of the rules that a count uses to the user, as far as they could change its result.</summary>
 internal sealed class CountExceptionQuestioner(MeetingForm form)
 {
-    private const int MostQuoted = 2;
+    private const int MostQuoted = Reservation.MostQuoted;
 
     /// <summary>Every question that a count by a rule may ask.</summary>
     public static IEnumerable<ExceptionView> AllOf(RuleRow rule, ResolvedMeetingRules meeting)
@@ -72,20 +72,23 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
     {
         if (!Gate.MayAffirm(majority.Certainty))
             return count;
-        var others = majority.Unassigned.Where(other => Differ(count, countBy(other))).Select(other => other.Sources[0]);
-        // Another clause may also ask for less, and the chair may have gone by it.
-        if (count.Verdict == CountVerdict.Lost && form.Circumstances.Contains(Circumstance.IsDeclaredCarried))
-            return AskWhichClause([.. majority.OtherLimits.Union(majority.Id == RuleIds.Ordinary ? others : [])])
-                .Select(ViewOf)
-                .Aggregate(count, Qualify);
-        if (count.Verdict is not (CountVerdict.Carried or CountVerdict.Elected))
+        var others = majority.Unassigned.Where(other => Differ(count, countBy(other)));
+        if (count.Verdict is CountVerdict.Carried or CountVerdict.Elected)
+            return majority
+                .Reservations.Where(open => open.OnlyWith is not { } fact || Has(fact, count))
+                .Concat(AskWhichClause(others, majority.OtherLimits))
+                .Aggregate(count, (so, open) => so.Verdict == CountVerdict.Open ? so : AwaitAnswer(so, ViewOf(open)));
+        if (!form.Circumstances.Contains(Circumstance.IsDeclaredCarried))
             return count;
-        foreach (var reservation in majority.Reservations.AddRange(AskWhichClause([.. others.Union(majority.OtherLimits)])))
+        // Another clause may also ask for less, and the chair may have gone by it.
+        var saving = count.Verdict switch
         {
-            if (count.Verdict != CountVerdict.Open)
-                count = AwaitAnswer(count, ViewOf(reservation));
-        }
-        return count;
+            CountVerdict.Lost => AskWhichClause(others.Where(other => other.Matters.Contains(majority.Id)), majority.OtherLimits),
+            CountVerdict.Tied => majority.Reservations.Where(open => open.OnlyWith == VoteFact.LevelVotes),
+            CountVerdict.NoQuorum => majority.Reservations.Where(open => open.OnlyWith == VoteFact.MissedQuorum),
+            _ => [],
+        };
+        return saving.Select(ViewOf).Aggregate(count, Qualify);
 
         ExceptionView ViewOf(Reservation open) =>
             new($"{majority.Id}-{open.Name}", open.Question, [.. open.Sources], Applies($"{majority.Id}-{open.Name}"));
@@ -94,14 +97,28 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
     /// <summary>The open exceptions of the rule on ties, which has no figure.</summary>
     public CountView CheckTie(CountView count, RuleRow rule) => Numbered(rule).Select(one => one.View).Aggregate(count, Qualify);
 
-    private static Reservation[] AskWhichClause(ImmutableArray<Excerpt> others)
-    {
-        var question =
-            others.Length > MostQuoted
-                ? "Does this vote fall under another clause that may decide it?"
-                : $"Does this vote fall under {Writing.List(others.Select(one => $"“{one.Quote.TrimEnd('.')}”"), "or")}?";
-        return others.IsEmpty ? [] : [new(Reservation.OnOtherMajority, question, others)];
-    }
+    // A vote may fall under a limit and meet it, so only a majority that it misses is asked about in those words.
+    private static IEnumerable<Reservation> AskWhichClause(IEnumerable<RuleRow> missed, ImmutableArray<Excerpt> limits) =>
+        Reservation
+            .On(Reservation.OnOtherMajority, missed.Select(other => other.Sources[0]).Concat(limits))
+            .Select(open =>
+                limits.IsEmpty && open.Sources.Length <= MostQuoted
+                    ? open with
+                    {
+                        Question = $"Does this vote fall under {Reservation.Quoted(open.Sources)}?",
+                    }
+                    : open
+            );
+
+    private bool Has(VoteFact fact, CountView count) =>
+        fact switch
+        {
+            VoteFact.Abstentions => form.Tally.Yes - count.Needed < form.Tally.Abstain,
+            VoteFact.Proxies => form.Tally.Proxies > 0 || form.Tally.Weights?.ByProxy > 0,
+            VoteFact.CastingVote => form.CastingVote is not null || form.BrokenTie is { IsByLot: false },
+            VoteFact.Lot => form.BrokenTie is { IsByLot: true },
+            _ => false,
+        };
 
     // To confirm a figure answers no condition beside it. Those of the ordinary majority only point to other kinds of motion.
     private IEnumerable<CountProviso> ConditionsBeside(RuleRow rule)

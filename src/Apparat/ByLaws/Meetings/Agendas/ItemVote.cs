@@ -164,7 +164,7 @@ internal sealed record ItemVote
             Postal = Postal ?? 0,
             Blank = Blank ?? 0,
             BrokenTie =
-                ByLot is not [] ? new([.. ByLot.Select(name => FindCandidate(name) ?? name).Distinct()], "by lot")
+                ByLot is not [] ? new([.. ByLot.Select(name => FindCandidate(name) ?? name).Distinct()], BrokenTie.ByLot)
                 : CastingVote is { } favoured && FindCandidate(favoured) is { } winner ? new([winner], "on a casting vote")
                 : null,
         };

@@ -82,8 +82,8 @@ internal sealed class MotionSubject(string title, string? wording = null)
 
     private (string? Decision, bool IsPlain, string[] Signs) Kind => Array.Find(Kinds, kind => kind.Signs.All(Has));
 
-    // "Motion 3" could be anything.
-    private bool NamesNoSubject => Has(@"^((special|extraordinary) )?(motion|proposal|resolution)\W*\w{0,3}\W*$");
+    /// <summary>"Motion 3" could be anything.</summary>
+    public bool NamesNoSubject => Has(@"^((special|extraordinary) )?(motion|proposal|resolution)\W*\w{0,3}\W*$");
 
     /// <summary>Whether the words leave it possible that this is the rule for it.</summary>
     public bool MayFallUnder(RuleView rule) =>

@@ -21,7 +21,7 @@ internal sealed class VoteCheck
             ?? Vote.Recorded?.Decision
             ?? (Vote.IsAmendment ? RuleIds.Ordinary : ItemReader.DecisionOf(item, rules.Rules));
         if (Vote.Recorded is { IsProvisional: false })
-            _rules = rules = rules.WithoutLaterQuestions(Decision);
+            _rules = rules = rules.WithoutLaterQuestions(Decision, hasAnswers: Vote.Exceptions is [_, ..]);
         var room = rules.WithSavedSize(meeting.Form with { Tally = meeting.AttendanceAt(Vote).Tally, OnTheList = null });
         _room = room.Tally;
         Form = new(meeting.Kind, new(), [], Decision: rules.Rules.FindDecision(Decision) is null ? RuleIds.Ordinary : Decision);
