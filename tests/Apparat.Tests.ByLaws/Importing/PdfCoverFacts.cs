@@ -38,6 +38,9 @@ public sealed class PdfCoverFacts
     [InlineData("q 14 0 0 12 171 577 cm /Picture Do Q ", "")]
     [InlineData("BT /F 10 Tf 172 580 Td (28) Tj ET ", "")]
     [InlineData("", "<< /Subtype /Square /IC [1 1 1] /Rect [171 577 185 589] >>")]
+    [InlineData("", "<< /Subtype /Stamp /Rect [171 577 185 589] >>")]
+    [InlineData("", "<< /Subtype /Widget /FT /Tx /V (25) /Rect [171 577 185 589] >>")]
+    [InlineData("", "<< /Subtype /StrikeOut /Rect [171 577 185 589] >> << /Subtype /FreeText /Contents (25) /Rect [400 570 430 590] >>")]
     public void A_sentence_with_a_hole_or_with_two_prints_is_set_aside(string over, string annotation)
     {
         var document = DocumentReader.Read(Pdf([Text + over], annotation), "a.pdf");
@@ -74,6 +77,17 @@ public sealed class PdfCoverFacts
 
         Assert.Equal([Good, Quorum], document.Rules());
         Assert.Empty(document.Notices);
+    }
+
+    [Fact]
+    public void The_boxes_of_a_form_show_which_figure_is_ticked()
+    {
+        const string Boxes =
+            "<< /Subtype /Widget /FT /Btn /AS /Off /Rect [142 598 152 608] >> << /Subtype /Widget /FT /Btn /AS /Yes /Rect [172 598 182 608] >>";
+
+        var document = DocumentReader.Read(Pdf([At(70, 600, "The term is    1    3 years.")], Boxes), "a.pdf");
+
+        Assert.Equal(["The term is ☐ 1 ☒ 3 years."], document.Rules());
     }
 
     [Fact]

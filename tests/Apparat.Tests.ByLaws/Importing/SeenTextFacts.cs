@@ -170,4 +170,22 @@ public sealed class SeenTextFacts
         Assert.Equal([Good, rule, Bad], document.Rules());
         Assert.Empty(document.Notices);
     }
+
+    [Fact]
+    public void A_figure_that_the_screen_hides_joins_no_number()
+    {
+        var page = Read("html", "<style>@media screen{.old{display:none}}</style><p>The quorum is <span class=old>18</span>10 members.");
+
+        Assert.Equal(["The quorum is 10 members."], page.Rules());
+    }
+
+    [Theory]
+    [InlineData("<link rel=stylesheet href=a.css>", " 25 members", true)]
+    [InlineData("<link rel=stylesheet href=a.css>", " members", false)]
+    [InlineData("", " 25 members", false)]
+    public void Two_figures_side_by_side_are_named_if_a_linked_sheet_may_strike_one_out(string head, string rest, bool isNamed) =>
+        Assert.Equal(
+            isNamed,
+            Read("html", $"{head}<p>The quorum is <span class=old>40</span>{rest}.").Notices.Any(notice => notice.Contains("\"40\""))
+        );
 }

@@ -79,8 +79,9 @@ internal sealed partial class HtmlStyles(CancellationToken cancel)
             };
             if (pieces is not [.., var selectors, var declarations])
                 continue;
-            // What only a screen or a narrow window hides still prints.
-            var isInPrint = (inner ?? media)?.Split(',', StringSplitOptions.TrimEntries).Any(one => one is "print" or "all" or "") != false;
+            // What only a narrow window hides is still seen in any other.
+            var holdsAtAnyWidth =
+                (inner ?? media)?.Split(',', StringSplitOptions.TrimEntries).Any(one => one is "print" or "screen" or "all" or "") != false;
             var isForDarkScreens = (inner ?? media)?.Contains("dark", StringComparison.OrdinalIgnoreCase) == true;
             string[] properties =
             [
@@ -94,7 +95,7 @@ internal sealed partial class HtmlStyles(CancellationToken cancel)
                 LineBelow,
                 .. isForDarkScreens ? [] : Grounds,
             ];
-            foreach (var property in properties.Concat(isInPrint ? Hiding.Append(Ink) : []))
+            foreach (var property in properties.Concat(holdsAtAnyWidth ? Hiding.Append(Ink) : []))
             {
                 if (ValueIn(declarations, property) is not { } value)
                     continue;
@@ -156,10 +157,24 @@ internal sealed partial class HtmlStyles(CancellationToken cancel)
         || ((HtmlBlocks.Has(element.LocalName) || element.LocalName is "td" or "th" or "tr") && HasUnknownColours(element))
         || (ValueIn(element.GetAttribute("style"), Ink) is null && element.Children.Any(child => HtmlBlocks.Has(child.LocalName)));
 
-    private bool HasUnknownColours(IElement element) =>
-        hasSkippedColours || (hasLinkedSheet ??= element.Owner?.QuerySelector("link[rel~=stylesheet i]") is not null);
+    private bool HasUnknownColours(IElement element) => hasSkippedColours || HasLinkedSheet(element);
 
-    /// <summary>Whether it neither shows nor prints. A page that hides all of itself waits for a script.</summary>
+    private bool HasLinkedSheet(IElement element) => hasLinkedSheet ??= element.Owner?.QuerySelector("link[rel~=stylesheet i]") is not null;
+
+    /// <summary>Whether it is one of two figures side by side, and a sheet that is not at hand may hide it or strike it out.</summary>
+    public bool MayBeReplacedFigure(IElement element) =>
+        element is { ChildElementCount: 0, ClassName.Length: > 0 }
+        && !HtmlBlocks.Has(element.LocalName)
+        && element.LocalName is not ("td" or "th")
+        && element.TextContent.Trim() is [>= '0' and <= '9', ..] and [.., >= '0' and <= '9']
+        && (
+            element.NextSibling is IText { Data: var after } && after.TrimStart() is [>= '0' and <= '9', ..]
+            || element.PreviousSibling is IText { Data: var before } && before.TrimEnd() is [.., >= '0' and <= '9']
+        )
+        && HasLinkedSheet(element)
+        && (LookOf(element, TextAppearance.Plain) & (TextAppearance.Hidden | TextAppearance.Struck | TextAppearance.Raised)) == 0;
+
+    /// <summary>Whether it is hidden on the screen or in print. A page that hides all of itself waits for a script.</summary>
     public bool IsHidden(IElement element) => IsHidden(element, element.ChildElementCount > 0);
 
     private bool IsHidden(IElement element, bool isBox) =>

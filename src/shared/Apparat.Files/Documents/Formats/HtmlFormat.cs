@@ -8,6 +8,7 @@ namespace Apparat.Files;
 internal static class HtmlFormat
 {
     private const int MostElements = 400_000;
+    private const int MostNamed = 5;
 
     public static void Read(string text, ExtractedLineCollector into) =>
         Read(text, into, new(into.Cancel), TextAppearance.Plain, firstLine: 1);
@@ -37,6 +38,13 @@ internal static class HtmlFormat
             if (!styles.Add(sheet.TextContent, sheet.GetAttribute("media")))
                 into.Tell("The page crosses out words in a way that Apparat cannot follow. Check that none were read as rules.");
         }
+        if (
+            page.All.Where(styles.MayBeReplacedFigure).Select(figure => $"\"{figure.TextContent.Trim()}\"").Take(MostNamed).ToList()
+            is [_, ..] figures
+        )
+            into.Tell(
+                $"The page has a second figure beside {Writing.List(figures)}. Its linked style sheet may hide or cross out one of them, and Apparat has read both. Print the page to a PDF, and use that."
+            );
         HtmlTextExtractor.Write(page, into, styles, look, firstLine);
     }
 }

@@ -23,11 +23,21 @@ internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] 
         IToken? Resolved(IToken? token) =>
             token is IndirectReferenceToken reference ? pdf.Structure.GetObject(reference.Data)?.Data : token;
         IToken? Entry(IToken? owner, string key) => Resolved((owner as DictionaryToken)?.Data.GetValueOrDefault(key));
+        IToken? Field(IToken widget, string key) => Entry(widget, key) ?? Entry(Entry(widget, "Parent"), key);
         bool ChangesText(IToken note) =>
             Entry(Resolved(note), "Subtype")
                 is NameToken
                 {
-                    Data: "StrikeOut" or "Widget" or "Caret" or "FreeText" or "Square" or "Redact" or "Ink" or "Line" or "PolyLine"
+                    Data: "StrikeOut"
+                        or "Widget"
+                        or "Caret"
+                        or "FreeText"
+                        or "Square"
+                        or "Redact"
+                        or "Ink"
+                        or "Line"
+                        or "PolyLine"
+                        or "Stamp"
                 };
         double[] NumbersIn(IToken? array) =>
             [.. (Resolved(array) as ArrayToken)?.Data.OfType<NumericToken>().Select(one => one.Data) ?? []];
@@ -36,6 +46,7 @@ internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] 
         // PdfPig takes the comments that LibreOffice writes for damage, so it is asked only where that matters.
         if (Entry(page.Dictionary, "Annots") is not ArrayToken notes || !notes.Data.Any(ChangesText))
             return markings;
+        var hasComment = false;
         foreach (var note in page.GetAnnotations().Where(note => !note.Flags.HasFlag(AnnotationFlags.Hidden)).Take(MostMarkings))
         {
             var entries = note.AnnotationDictionary;
@@ -57,9 +68,17 @@ internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] 
             var isFilled = Entry(entries, "IC") is ArrayToken { Length: > 0 } && Entry(entries, "CA") is not NumericToken { Data: < 1 };
             if (isFilled || Entry(entries, "Subtype") is NameToken { Data: "FreeText" or "Redact" })
                 markings.Covers.Add(new(PdfPaintRecorder.Around(corners), int.MaxValue, IsOpaque: true));
+            if (note.Type == AnnotationType.Stamp)
+                markings.Covers.Add(new(PdfPaintRecorder.Around(corners), int.MaxValue, IsOpaque: false) { IsPicture = true });
             var text = note.Type switch
             {
-                AnnotationType.Widget => TextOf(Entry(entries, "V") ?? Entry(Entry(entries, "Parent"), "V")),
+                AnnotationType.Widget when Field(entries, "FT") is NameToken { Data: "Btn" } => Entry(entries, "AS") switch
+                {
+                    NameToken { Data: "Off" } => "☐",
+                    NameToken => "☒",
+                    _ => null,
+                },
+                AnnotationType.Widget => TextOf(Field(entries, "V")),
                 AnnotationType.Caret => note.Content,
                 AnnotationType.FreeText when Entry(entries, "IT") is NameToken { Data: "FreeTextTypeWriter" or "FreeTextTypewriter" } =>
                     note.Content,
@@ -67,7 +86,13 @@ internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] 
             };
             if (!string.IsNullOrWhiteSpace(text))
                 markings.Filled.Add((corners, text));
+            hasComment |= note.Type == AnnotationType.FreeText && text is null;
         }
+        // A comment on the page may hold what replaces the struck words, so they leave a hole.
+        if (hasComment)
+            markings.Covers.AddRange(
+                markings.Struck.Select(quad => new PdfPaint(PdfPaintRecorder.Around(quad), int.MaxValue, IsOpaque: true))
+            );
         return markings;
     }
 

@@ -394,6 +394,9 @@ internal sealed class PdfPageGlyphs
         var y = Math.Max(box.Bottom, box.Top - UsualSize);
         var beside = Glyphs.Where(glyph => Math.Abs(glyph.Y - y) < 0.8 * glyph.Size).MinBy(glyph => Math.Abs(glyph.Y - y));
         var size = beside?.Size ?? Glyphs.ElementAtOrDefault(Glyphs.Count / 2)?.Size ?? UsualSize;
-        Glyphs.Add(new($" {text} ", box.Left, box.Right, beside?.Y ?? y, size, IsBold: false));
+        // A field may have been laid over a printed figure.
+        Glyphs.Add(
+            new($" {text} ", box.Left, box.Right, beside?.Y ?? y, size, IsBold: false) { IsUnsure = printed.Any(char.IsAsciiDigit) }
+        );
     }
 }

@@ -8,6 +8,9 @@ internal sealed class PdfVisibleLetters
 {
     private const int MostPaints = 2000;
 
+    // In points. A sheer picture over the words may be the mark of a pen, unless it is as large as a watermark.
+    private const double TallestMark = 100;
+
     // In sizes of type. A line through a word is thinner than any box that hides it.
     private const double ThinnestCover = 0.4;
     private const double MiddleOfALetter = 0.3;
@@ -32,6 +35,12 @@ internal sealed class PdfVisibleLetters
             if (!under.Key.IsWhite)
                 Unsure.UnionWith([.. patch, .. Neighbours([.. under])]);
         }
+        var marks = paints.FindAll(paint => paint is { IsPicture: true, IsOpaque: false, Box.Height: < TallestMark });
+        Unsure.UnionWith(
+            Letters.Where(letter =>
+                IsOfAWord(letter) && marks.Exists(mark => mark.LastText >= letter.TextSequence && Holds(mark.Box, letter))
+            )
+        );
         Unsure.UnionWith(CrossedBy([.. added.Concat(PdfStroke.On(page)).Take(PdfStroke.MostOnAPage + 1)]));
     }
 
