@@ -171,6 +171,16 @@ public sealed class SeenTextFacts
         Assert.Empty(document.Notices);
     }
 
+    [Theory]
+    [InlineData("html", "<p>The term is <input type=radio>1 <input type=checkbox checked>3 years.")]
+    [InlineData(
+        "docx",
+        "<p><r><t>The term is </t><fldChar><ffData><checkBox><default val='1'/><checked val='0'/></checkBox></ffData></fldChar><t> 1 </t>"
+            + "<fldChar><ffData><checkBox><default val='0'/><checked/></checkBox></ffData></fldChar><t> 3 years.</t></r></p>"
+    )]
+    public void The_boxes_of_a_form_are_read(string format, string body) =>
+        Assert.Equal(["The term is ☐ 1 ☒ 3 years."], Read(format, body).Rules());
+
     [Fact]
     public void A_figure_that_the_screen_hides_joins_no_number()
     {
@@ -181,9 +191,10 @@ public sealed class SeenTextFacts
 
     [Theory]
     [InlineData("<link rel=stylesheet href=a.css>", " 25 members", true)]
+    [InlineData("<style>p:not(.all) .old{display:none}</style>", " 25 members", true)]
     [InlineData("<link rel=stylesheet href=a.css>", " members", false)]
     [InlineData("", " 25 members", false)]
-    public void Two_figures_side_by_side_are_named_if_a_linked_sheet_may_strike_one_out(string head, string rest, bool isNamed) =>
+    public void Two_figures_side_by_side_are_named_if_an_unknown_style_may_strike_one_out(string head, string rest, bool isNamed) =>
         Assert.Equal(
             isNamed,
             Read("html", $"{head}<p>The quorum is <span class=old>40</span>{rest}.").Notices.Any(notice => notice.Contains("\"40\""))

@@ -55,4 +55,12 @@ public sealed class MarkedNumberFacts
         new MarkedSums(MeetingRuleKind.Deadline, new(MeetingKind.Annual, new(), [], Day))
             .Topic("", [NumberMarker.Mark(new("5", "clause 5", $"Members shall have {notice} of a general meeting."))])
             .Clauses[0];
+
+    [Fact]
+    public void A_figure_in_an_empty_box_is_marked_but_gets_no_sum()
+    {
+        var numbers = NumberMarker.Mark(new("1", "clause 1", "Notice is ☐ 8 days ☒ 14 days.")).Numbers;
+
+        Assert.Equal([null, 14], numbers.Select(number => number.Period?.Count));
+    }
 }

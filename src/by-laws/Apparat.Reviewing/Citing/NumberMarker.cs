@@ -11,12 +11,13 @@ internal static class NumberMarker
         var tokens = ParsedText.Of(clause.Quote).Tokens;
         var read = tokens.Select((_, at) => NumberAt(tokens, at, clause.Quote)).OfType<MarkedNumber>().ToList();
         var others = FiguresIn(clause.Quote).Where(figure => !read.Exists(one => one.Start < figure.End && figure.Start < one.End));
-        return new(clause, [.. read.Select(number => WithBound(number, clause.Quote)).Concat(others).OrderBy(number => number.Start)]);
+        return new(clause, [.. read.Select(number => AfterItsWords(number, clause.Quote)).Concat(others).OrderBy(number => number.Start)]);
     }
 
-    private static MarkedNumber WithBound(MarkedNumber number, string text) =>
+    private static MarkedNumber AfterItsWords(MarkedNumber number, string text) =>
         text[..number.Start].ToLowerInvariant().Split(' ', StringSplitOptions.RemoveEmptyEntries) switch
         {
+            [.., TickBox.Empty] => new(number.Start, number.End),
             [.., "no" or "not" or "nor", "more", "than"] or [.., "at", "most"] => number with { IsUpperBound = true },
             [.., "more", "than"] => number with { MustBeExceeded = true },
             _ => number,

@@ -29,6 +29,7 @@ internal sealed partial class HtmlStyles(CancellationToken cancel)
     private readonly HashSet<string> ids = [];
     private int count;
     private bool hasSkippedColours;
+    private bool hasSkippedHiding;
     private bool? hasLinkedSheet;
 
     [GeneratedRegex(@"/\*.*?(\*/|\z)|<!--|-->", RegexOptions.Singleline | RegexOptions.ExplicitCapture, Timeout.Infinite)]
@@ -105,6 +106,7 @@ internal sealed partial class HtmlStyles(CancellationToken cancel)
                     if (IsSimple(one) && TryAdd((property, LastName.Match(one).Value), parser.ParseSelector(one), value))
                         continue;
                     isFollowed &= !Strikes(value);
+                    hasSkippedHiding |= Hides(property, value);
                     hasSkippedColours |= property == Ink || Grounds.Contains(property);
                 }
             }
@@ -161,7 +163,7 @@ internal sealed partial class HtmlStyles(CancellationToken cancel)
 
     private bool HasLinkedSheet(IElement element) => hasLinkedSheet ??= element.Owner?.QuerySelector("link[rel~=stylesheet i]") is not null;
 
-    /// <summary>Whether it is one of two figures side by side, and a sheet that is not at hand may hide it or strike it out.</summary>
+    /// <summary>Whether it is one of two figures side by side, and a style that is not followed may hide it or strike it out.</summary>
     public bool MayBeReplacedFigure(IElement element) =>
         element is { ChildElementCount: 0, ClassName.Length: > 0 }
         && !HtmlBlocks.Has(element.LocalName)
@@ -171,7 +173,7 @@ internal sealed partial class HtmlStyles(CancellationToken cancel)
             element.NextSibling is IText { Data: var after } && after.TrimStart() is [>= '0' and <= '9', ..]
             || element.PreviousSibling is IText { Data: var before } && before.TrimEnd() is [.., >= '0' and <= '9']
         )
-        && HasLinkedSheet(element)
+        && (hasSkippedHiding || HasLinkedSheet(element))
         && (LookOf(element, TextAppearance.Plain) & (TextAppearance.Hidden | TextAppearance.Struck | TextAppearance.Raised)) == 0;
 
     /// <summary>Whether it is hidden on the screen or in print. A page that hides all of itself waits for a script.</summary>

@@ -43,7 +43,7 @@ internal static class HtmlFormat
             is [_, ..] figures
         )
             into.Tell(
-                $"The page has a second figure beside {Writing.List(figures)}. Its linked style sheet may hide or cross out one of them, and Apparat has read both. Print the page to a PDF, and use that."
+                $"The page has a second figure beside {Writing.List(figures)}. Its styles may hide or cross out one of them, and Apparat has read both. Print the page to a PDF, and use that."
             );
         HtmlTextExtractor.Write(page, into, styles, look, firstLine);
     }

@@ -97,6 +97,7 @@ internal sealed partial class HtmlTextExtractor(
                 field.Children.FirstOrDefault(o => o.HasAttribute("selected")) ?? field.FirstElementChild
             )?.TextContent,
             { LocalName: "textarea" } => field.TextContent,
+            _ when field.GetAttribute("type") is "checkbox" or "radio" => $"{TickBox.Of(field.HasAttribute("checked"))} ",
             _ => field.GetAttribute("type") is null or "text" or "number" or "date" ? field.GetAttribute("value") : "",
         } ?? "";
 

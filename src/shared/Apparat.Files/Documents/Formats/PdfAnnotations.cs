@@ -72,12 +72,9 @@ internal sealed record PdfAnnotations(List<PdfPoint[]> Struck, List<(PdfPoint[] 
                 markings.Covers.Add(new(PdfPaintRecorder.Around(corners), int.MaxValue, IsOpaque: false) { IsPicture = true });
             var text = note.Type switch
             {
-                AnnotationType.Widget when Field(entries, "FT") is NameToken { Data: "Btn" } => Entry(entries, "AS") switch
-                {
-                    NameToken { Data: "Off" } => "☐",
-                    NameToken => "☒",
-                    _ => null,
-                },
+                AnnotationType.Widget when Field(entries, "FT") is NameToken { Data: "Btn" } => Entry(entries, "AS") is NameToken state
+                    ? TickBox.Of(state.Data != "Off")
+                    : null,
                 AnnotationType.Widget => TextOf(Field(entries, "V")),
                 AnnotationType.Caret => note.Content,
                 AnnotationType.FreeText when Entry(entries, "IT") is NameToken { Data: "FreeTextTypeWriter" or "FreeTextTypewriter" } =>

@@ -220,6 +220,9 @@ internal sealed class WordFormat(ExtractedLineCollector into, Dictionary<string,
                         look
                     );
                     break;
+                case "fldChar" when (part["ffData"]?["checkBox"]) is { } box:
+                    writer.Write(TickBox.Of((box["checked"] ?? box["default"]) is { Value: not ("0" or "false" or "off") }), look);
+                    break;
                 case "fldChar" when part.Attribute("fldCharType") is "begin" && instruction.Length > 0:
                     fieldsInInstruction++;
                     break;
