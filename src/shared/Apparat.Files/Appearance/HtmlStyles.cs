@@ -174,7 +174,8 @@ internal sealed partial class HtmlStyles(CancellationToken cancel)
             || element.PreviousSibling is IText { Data: var before } && before.TrimEnd() is [.., >= '0' and <= '9']
         )
         && (hasSkippedHiding || HasLinkedSheet(element))
-        && (LookOf(element, TextAppearance.Plain) & (TextAppearance.Hidden | TextAppearance.Struck | TextAppearance.Raised)) == 0;
+        && (LookOf(element, TextAppearance.Plain) & (TextAppearance.Hidden | TextAppearance.Struck | TextAppearance.Raised))
+            == TextAppearance.Plain;
 
     /// <summary>Whether it is hidden on the screen or in print. A page that hides all of itself waits for a script.</summary>
     public bool IsHidden(IElement element) => IsHidden(element, element.ChildElementCount > 0);
