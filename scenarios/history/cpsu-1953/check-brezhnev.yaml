@@ -19,6 +19,8 @@ organs:
 # Every full member of the Presidium on the first day.
 contenders: {people: [Brezhnev, Kosygin, Mikoyan, Suslov, Shvernik, Podgorny, Polyansky, Voronov, Kirilenko, Shelepin, Shelest], source: rosters}
 branches:
+  named:
+  number: 160
   leanings:
     {Malenkov: , Beria: , Molotov: , Bulganin: , Kaganovich: , Khrushchev: ,
      Brezhnev: 0.04..0.16, Kosygin: 0.02..0.08, Mikoyan: 0.02..0.08, Suslov: 0.02..0.08, Shvernik: 0.02..0.08, Podgorny: 0.02..0.08,
@@ -35,6 +37,7 @@ clauses: {presidium.first: , appeal: , reform: }
 
 question: {text: "Does Brezhnev keep his post?", holder: Brezhnev, headline: heads, branch: , rivals: , scope: }
 
+people:
 loyalties:
 phrasebook:
 events:

@@ -10,6 +10,16 @@ organs:
   # All five of its first members sat in the Presidium, as did every premier.
   Government: {pool: [Presidium]}
 
+# Kozlov really came to Leningrad in November 1953 (record/facts.csv). A run decides whether the office sends him, and when.
+# The region has the size of all others, since the record gives none.
+branches:
+  named:
+    Leningrad: {members: 42500, next bosses: [Kozlov], source: declared}
+  number: 159
+
+people:
+  Kozlov: {source: rosters}
+
 issues:
   Thaw:                  {value: 0, down: the old line, up: a thaw at home and abroad, source: declared}
   Regions or ministries: {value: 0, down: the ministries, up: power for the regions, source: declared}
@@ -54,8 +64,8 @@ clauses:
 
 events:
   1953-06-17: {name: Workers rise in East Germany, what: opinion on Thaw shifts down, source: richter-comment}
-  # The simulation has no prison. He was shot in December, and took no part after this day.
-  1953-06-26: {name: Beria is arrested, what: Beria dies, source: events}
+  # He was shot in December, and took no part after this day. Bagirov, who is tied to him, really lost his seat in July.
+  1953-06-26: Beria is arrested [events]
   1955-05-26: {name: Khrushchev makes peace with Tito, what: the view of Khrushchev on Thaw turns up, source: press1955}
   1955-05-27: {name: Bulganin joins him in Belgrade, what: the view of Bulganin on Thaw turns up, source: press1955}
   1956-02-25: {name: Khrushchev denounces Stalin in his Secret Speech, what: opinion on Thaw shifts up, source: wiki-khrushchev}
@@ -68,7 +78,14 @@ recorded start:
     events:     [Beria is arrested]
     depends on: [Beria, First Secretary]
 
-behaviour: {as in: ruling-party}
+# The same as in Stalin's case.
+behaviour:
+  as in: ruling-party
+  also:
+    - every lost seat brings a truce
+    - expulsion needs all its offences
+    - a split alliance is no faction
+    - only sanctions answer a revolt
 
 # None of the named people died of age in these years.
 record: {deaths given: yes}

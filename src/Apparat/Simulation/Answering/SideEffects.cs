@@ -1,5 +1,3 @@
-using Apparat.Vocabulary;
-
 namespace Apparat;
 
 /// <summary>What a reader would not expect of a change: what goes with it, what stays in spite of it, and what decides its result beforehand.</summary>
@@ -38,7 +36,7 @@ internal static class SideEffects
     private static IEnumerable<string> PeopleAlreadyGone(Scenario scenario, Scenario changed) =>
         from added in changed.Events.Except(scenario.Events)
         from death in changed.Events.Where(e => e.Date < added.Date)
-        where death.Happening is Dies gone && (added.Happening as IStandingChange)?.Person == gone.Person
+        where death.Happening is IStandingChange { IsDeath: true } gone && (added.Happening as IStandingChange)?.Person == gone.Person
         select $"The change to {scenario[((IStandingChange)added.Happening).Person].Name}'s fate does nothing, because of an earlier event: \"{death.Name}\", in {DateText.MonthOf(death.Date)}.";
 
     private static IEnumerable<string> FoundersWhoLiveOn(Scenario scenario, Scenario changed, string said) =>

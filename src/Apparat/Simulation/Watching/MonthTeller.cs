@@ -1,5 +1,3 @@
-using Apparat.Vocabulary;
-
 namespace Apparat;
 
 /// <summary>Plays a run, and gives each of its months the weightiest entry of its chronicle.</summary>
@@ -112,7 +110,8 @@ internal sealed class MonthTeller(Machine machine, Func<Trace, Trace> rename, Na
         {
             { Kind: TraceKind.Voted or TraceKind.Left } e when HitsALeader(e) && line.Seats.Any(IsAtTheTop) => Weight.Fall,
             { Kind: TraceKind.Stood, Value: (int)Standing.Dead } e when HitsALeader(e) => Weight.Fall,
-            _ when line.Event?.Happening is Dies gone && Scenario.Cast.Heads.Contains(gone.Person) => Weight.Fall,
+            _ when line.Event?.Happening is IStandingChange { IsDeath: true } gone && Scenario.Cast.Heads.Contains(gone.Person) =>
+                Weight.Fall,
             { Kind: TraceKind.Met } e when machine.Bodies.Contains(e.Organ) => Weight.Congress,
             { Kind: TraceKind.Voted, Move.Kind: MoveKind.Removal } e when HitsALeader(e) => Weight.Sanction,
             { } e when line.ChangesStanding && HitsALeader(e) => Weight.Sanction,

@@ -11,4 +11,16 @@ public abstract record DefeatRule : Word
     /// failed too.
     /// </summary>
     public virtual double ChanceOfForfeit(Situation now) => 0;
+
+    /// <summary>Whether a contender lies low after every lost seat, and not only after the first.</summary>
+    public virtual bool RenewsTruce => false;
+
+    /// <summary>Whether the sanctions beyond the loss of the top seat need all their offences, however few leaders are left.</summary>
+    public virtual bool DelaysExpulsion => false;
+
+    /// <summary>Whether allies who lose a vote count as a faction only if their allies in the top body lost it with them.</summary>
+    public virtual bool SparesSplitAlliances => false;
+
+    /// <summary>Whether the answer to a failed challenge must be a sanction.</summary>
+    public virtual bool AnswersWithSanctions => false;
 }

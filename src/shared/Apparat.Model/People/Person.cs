@@ -105,6 +105,9 @@ public sealed record Branch(
     /// <summary>The leaders whose share of this branch is stated for it alone.</summary>
     public ImmutableArray<PersonId> OwnLeanings { get; init; } = [];
 
+    /// <summary>Those whom an office sends to lead it, one after the other, whenever that office fills the post itself.</summary>
+    public ImmutableArray<PersonId> NextBosses { get; init; } = [];
+
     /// <summary>Whether it is known only by a number, such as "Province 12".</summary>
     public bool IsNumbered => Name is [.., >= '0' and <= '9'];
 
@@ -163,6 +166,15 @@ public sealed record Cast
         var supporters = Branches.SelectMany(b => b.Leanings.Where(l => l.Head == head), (b, l) => b.Members * l.Share.Mean).ToList();
         return supporters.Count > 0 && Branches.Sum(b => b.Members) is > 0 and var members ? supporters.Sum() / members : null;
     }
+
+    /// <summary>Those, other than heads, who are loyal to a head from before the first day, in the order of their keys.</summary>
+    internal PersonId[] OldFollowers(PersonId head) =>
+        [
+            .. Ties.Where(tie => tie.To == head && !tie.From.IsNone && tie.Strength.Mean > 0)
+                .Select(tie => tie.From)
+                .Except(Heads)
+                .OrderBy(follower => People[follower.Index].Key),
+        ];
 
     /// <summary>All heads: contenders first, then other leaders, then founders.</summary>
     public ImmutableArray<PersonId> Heads => [.. Contenders, .. OtherLeaders, .. Founders];

@@ -111,6 +111,9 @@ public abstract class WorldView
     /// </summary>
     public abstract PersonId Patron(PersonId person);
 
+    /// <summary>Those, other than heads, whom the scenario ties to a head from before the first day; none where the record alone is looked at.</summary>
+    public virtual ReadOnlySpan<PersonId> OldFollowers(PersonId head) => [];
+
     /// <summary>Whether a document has been shown to an organ.</summary>
     public abstract bool Heard(DocumentId document, OrganId audience);
 

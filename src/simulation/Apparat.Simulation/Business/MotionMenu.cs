@@ -27,6 +27,7 @@ internal sealed class MotionMenu(
     private int _count;
     private PersonId _setter;
     private PersonId _against;
+    private bool _isOfSanctions;
     private PowerEffects? _power;
     private ClauseId _clause;
     private int _number;
@@ -37,7 +38,8 @@ internal sealed class MotionMenu(
     public Majority? Signatures { get; set; }
 
     /// <summary>Opens it for somebody; for what they may move against one person alone, if one is given.</summary>
-    public void Open(PersonId setter, PersonId? against = null) => (_count, _setter, _against) = (0, setter, against ?? PersonId.None);
+    public void Open(PersonId setter, PersonId? against = null, bool onlySanctions = false) =>
+        (_count, _setter, _against, _isOfSanctions) = (0, setter, against ?? PersonId.None, onlySanctions);
 
     public void Ask(PowerEffects power, ClauseId clause, int number)
     {
@@ -52,6 +54,8 @@ internal sealed class MotionMenu(
     public override void Add(in Move move)
     {
         if (_count == Most || _power is null || (!_against.IsNone && move.Target != _against))
+            return;
+        if (_isOfSanctions && move.Kind != MoveKind.Removal)
             return;
         _powers[_count] = _power;
         _moves[_count++] = move;

@@ -25,6 +25,7 @@ internal sealed class SeatFiller(
     SingleSeatPoll poll,
     MultiSeatElection jointElection,
     NominationDeeds favourites,
+    NamedAppointees appointees,
     TitlesForClients titles,
     Situation scene
 ) : Ballot
@@ -208,7 +209,8 @@ internal sealed class SeatFiller(
         NamedBy(
             Namer(by, seat),
             seat,
-            compiled.Organs[by.Index].IsOffice || compiled.HeadOffice[by.Index] < 0 ? 1 : draws[compiled.Scenario.Constants.ListCredit]
+            compiled.Organs[by.Index].IsOffice || compiled.HeadOffice[by.Index] < 0 ? 1 : draws[compiled.Scenario.Constants.ListCredit],
+            appointees.For(seat)
         );
 
     // A place on a shared list may be a partner's to give.
@@ -230,10 +232,10 @@ internal sealed class SeatFiller(
     {
         var members = seats.HoldersOf(tier.Index);
         var part = members.Length * seat.Number / Math.Max(1, seats.In(seat.Organ.Index));
-        return part < members.Length ? NamedBy(members[part], seat, credit: 1) : PersonId.None;
+        return part < members.Length ? NamedBy(members[part], seat, credit: 1, nextInLine: null) : PersonId.None;
     }
 
-    private PersonId NamedBy(int maker, Seat seat, double credit)
+    private PersonId NamedBy(int maker, Seat seat, double credit, PersonId? nextInLine)
     {
         if (maker < 0 || !population.IsActive(maker))
             return PersonId.None;
@@ -242,7 +244,7 @@ internal sealed class SeatFiller(
             return PersonId.None;
         var utility = _utility.AsSpan(0, n);
         preferences.OfMaker(maker, seat, candidates.People, utility);
-        var winner = favourites.NamedBy(maker, seat.Organ) ?? Best(seat, utility);
+        var winner = favourites.NamedBy(maker, seat.Organ) ?? nextInLine ?? Best(seat, utility);
         _creditHead = loyalties.CreditOf(maker, out var part);
         _credit = credit * part;
         return winner;
@@ -320,6 +322,7 @@ internal sealed class SeatFiller(
             return;
         if (_creditHead >= 0 && !population.IsActive(compiled.Heads[_creditHead].Index))
             _creditHead = -1;
+        appointees.Send(winner, seat);
         journal.Hand = _creditHead < 0 ? -1 : compiled.Heads[_creditHead].Index;
         seatEditor.Place(winner, seat);
         journal.Hand = -1;

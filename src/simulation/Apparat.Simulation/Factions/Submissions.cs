@@ -3,8 +3,9 @@ namespace Apparat.Simulation;
 /// <summary>Which beaten contenders lie low, where a <see cref="DefeatRule"/> says that they do.</summary>
 internal sealed class Submissions(CompiledScenario compiled, AllianceState blocs, Situation scene)
 {
-    // When each contender first lost a post, in months from the first day.
+    // When each contender's last truce began, in months from the first day.
     private readonly double?[] _beatenAt = new double?[compiled.Contenders];
+    private readonly bool _renewsTruce = compiled.Scenario.Defeats.Any(rule => rule.RenewsTruce);
 
     /// <summary>Those who lie low, a bit each.</summary>
     public uint LyingLow { get; set; }
@@ -30,9 +31,11 @@ internal sealed class Submissions(CompiledScenario compiled, AllianceState blocs
     /// <summary>A vote has cost a person a seat.</summary>
     public void NoteFall(PersonId person)
     {
-        if (!compiled.IsContender(person.Index) || !scene.Sits(person, Prize))
+        if (!compiled.IsContender(person.Index) || !(_renewsTruce || scene.Sits(person, Prize)))
             return;
-        _beatenAt[compiled.HeadNumber(person)] ??= scene.MonthsGone;
+        var head = compiled.HeadNumber(person);
+        if (_renewsTruce || _beatenAt[head] is null)
+            _beatenAt[head] = scene.MonthsGone;
         Update();
     }
 

@@ -46,7 +46,7 @@ internal sealed class RecordedSeatReplayer(
         SeatBosses(day);
         foreach (var (person, organ, from, until) in compiled.Record.Tenures)
         {
-            if (from > day || until <= day || seats.Sits(person, organ) || population.Standing[person] == Standing.Dead)
+            if (from > day || until <= day || seats.Sits(person, organ) || IsGone(person))
                 continue;
             var seat = seats.EmptyIn(organ) is >= 0 and var empty ? empty : Unnamed(organ);
             if (seat < 0)
@@ -61,7 +61,7 @@ internal sealed class RecordedSeatReplayer(
         foreach (var (tenure, seat) in compiled.Record.Bosses)
         {
             var (boss, flat) = (tenure.Person.Index, compiled.Flat(seat));
-            if (tenure.From > day || population.Standing[boss] == Standing.Dead)
+            if (tenure.From > day || IsGone(boss))
                 continue;
             var holds = seats.Holder[flat] == boss;
             if (tenure.Until <= day)
@@ -91,6 +91,9 @@ internal sealed class RecordedSeatReplayer(
             return;
         }
     }
+
+    // No motion is put during the replay, so only a dated event can have expelled anybody.
+    private bool IsGone(int person) => population.Standing[person] is Standing.Dead or Standing.Expelled;
 
     private bool Sat(int person, int organ, DateOnly day)
     {

@@ -11,6 +11,7 @@ internal sealed class RunSituation(SimulationState state) : Situation
     private readonly ulong[] _fileKeys = new ulong[CandidateFinder.Most];
     private readonly PersonId[][] _together = [.. state.Compiled.Parts.Select(parts => new PersonId[parts.Sum(state.Compiled.SeatsOf)])];
     private readonly double[] _esteem = new double[state.Compiled.Classes];
+    private readonly PersonId[][] _oldFollowers = [.. state.Compiled.Heads.Select(state.Compiled.Scenario.Cast.OldFollowers)];
 
     private VoterTable Deciding => state.Gathering.Deciding;
 
@@ -49,6 +50,9 @@ internal sealed class RunSituation(SimulationState state) : Situation
         }
         return all.AsSpan(0, n);
     }
+
+    public override ReadOnlySpan<PersonId> OldFollowers(PersonId head) =>
+        state.Compiled.HeadNumber(head) is >= 0 and var number ? _oldFollowers[number] : [];
 
     public override bool MayWin(PersonId leader) => state.Compiled.MayWin(leader);
 

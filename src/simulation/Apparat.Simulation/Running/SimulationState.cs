@@ -301,6 +301,7 @@ internal sealed class SimulationState
         JointElection = new(Compiled, Compliance, Population, Seats, SeatEditor, Eligibility, Candidates, PaperPoll);
         Confirmations = new(Compiled, Compliance, Rulebook, Sittings, Tally);
         var favourites = new NominationDeeds(Compiled, Officers, Loyalties, Deeds, Candidates, Scene);
+        Appointees = new(Compiled, Clock, Population, Seats, SeatEditor, Candidates);
         SeatFiller = new(
             Compiled,
             Deeds,
@@ -325,6 +326,7 @@ internal sealed class SimulationState
             Poll,
             JointElection,
             favourites,
+            Appointees,
             new TitlesForClients(Compiled, Clock, Journal, Compliance, Seats, Candidates),
             Scene
         );
@@ -461,6 +463,7 @@ internal sealed class SimulationState
     public SettledQuestionsAndBans Precedents { get; }
     public FounderAuthority Founders { get; }
     public Submissions Submissions { get; }
+    public NamedAppointees Appointees { get; }
     public AllianceSlateShares SharedLists { get; }
     public OpinionDynamics Opinions { get; }
     public TieEditor TieBook { get; }
@@ -578,6 +581,7 @@ internal sealed class SimulationState
         Precedents.Reset();
         Founders.Reset();
         Submissions.Reset();
+        Appointees.Reset();
         SharedLists.Reset();
         Sanctions.Reset();
         Promises.Reset();

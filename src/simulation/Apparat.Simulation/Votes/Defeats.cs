@@ -26,6 +26,7 @@ internal sealed class Defeats(
 )
 {
     private static readonly Purpose Forfeiting = Purpose.Of("forfeits the seat");
+    private readonly bool _sparesSplitAlliances = compiled.Scenario.Defeats.Any(rule => rule.SparesSplitAlliances);
 
     /// <summary>Whether a removal that is carried, and then overturned, is a defeat for its backers.</summary>
     public bool IsOverturnADefeat => ChanceOfForfeit > 0;
@@ -44,17 +45,28 @@ internal sealed class Defeats(
     /// <summary>It is an offence to lose an open vote, except in one's own defence.</summary>
     public void Blame(Camp losers, uint targets)
     {
+        var isFaction = losers.IsFaction && blocs.Size > 1 && !(_sparesSplitAlliances && AnAllyStandsApart(losers));
         for (var left = losers.Leaders; left != 0; left &= left - 1)
         {
             var head = BitOperations.TrailingZeroCount(left);
             if (head >= compiled.Contenders)
                 continue;
-            var isInFaction = losers.IsFaction && blocs.Side[head] == AllianceSide.Bloc && blocs.Size > 1;
+            var isInFaction = isFaction && blocs.Side[head] == AllianceSide.Bloc;
             if (isInFaction)
                 struggle.LostInFaction(head);
             if ((targets >> head & 1) == 0)
                 sanctions.Offend(head, isInFaction && precedents.IsBanEnforced() ? 2 : 1);
         }
+    }
+
+    private bool AnAllyStandsApart(Camp losers)
+    {
+        for (var apart = blocs.Members(AllianceSide.Bloc) & ~losers.Leaders; apart != 0; apart &= apart - 1)
+        {
+            if (scene.Sits(compiled.Heads[BitOperations.TrailingZeroCount(apart)], new OrganId(compiled.Question.Prize)))
+                return true;
+        }
+        return false;
     }
 
     /// <summary>Whether a removal that has failed was a revolt, in a scenario that punishes those.</summary>

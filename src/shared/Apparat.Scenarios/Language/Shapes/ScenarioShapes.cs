@@ -130,6 +130,7 @@ internal static class ScenarioShapes
             [
                 ("members", Number.As("its members")),
                 ("leanings", new NamedEntriesShape("the leaders whose part of the members differs here", Number)),
+                ("next bosses", new ListShape("whom an office sends to lead it, one after the other", new TextShape("a person"))),
                 .. Cited,
             ]
         );
