@@ -1,24 +1,27 @@
-# A check of the simulation: see README.md. Bodies, clauses and traits follow cpsu-1953/recorded.yaml.
+# A check of the simulation: see README.md. soviet-party has the bodies, clauses and traits, which follow cpsu-1953/recorded.yaml.
 scenario: The Chinese Communist Party, from the Eleventh Congress to the Twelfth
 about:    Hua Guofeng chairs the party, the government and the army. Does he keep his posts?
+based on: soviet-party
 from:     1977-08-19
 until:    1982-12-31
-step:     month
 tables:   {people: people.csv}
 
+# An empty value removes what this party does not have.
 bodies:
+  Regional Secretaries:
+  Secretariat:
+  General Secretary:
   Provincial Secretaries: {seats: 29, leads branches: yes, rank: 0.25, pool: [Provincial Secretaries], source: declared}
-  Party Congress:         {counted: yes, seats: 1510, meets: {dates: [1982-08-19], statute: every 5 years}, source: declared}
-  Central Committee:      {seats: 201, starts full: yes, meets: half-yearly, term: until next Party Congress, rank: 0.5, pool: [Committee Candidates, Provincial Secretaries, Ministers, Commanders], closed: yes, source: declared}
-  Committee Candidates:   {seats: 132, term: until next Party Congress, rank: 0.375, pool: [Provincial Secretaries, Ministers, Commanders], source: declared}
-  Politburo:              {seats: 23, term: until next Central Committee, rank: 1, pool: [Central Committee], closed: yes, source: declared}
-  Politburo Candidates:   {seats: 3, term: until next Central Committee, rank: 0.75, pool: [Central Committee], closed: yes, source: declared}
+  Party Congress:         {seats: 1510, meets: {dates: [1982-08-19], statute: every 5 years}}
+  Central Committee:      {seats: 201, pool: [Committee Candidates, Provincial Secretaries, Ministers, Commanders]}
+  Committee Candidates:   {seats: 132, pool: [Provincial Secretaries, Ministers, Commanders]}
+  Politburo:              {seats: 23}
+  Politburo Candidates:   {seats: 3}
   Standing Committee:     {seats: 5, term: until next Central Committee, rank: 1, pool: [Politburo], closed: yes, source: declared}
   Chairman:               {office of: Standing Committee, term: until next Central Committee, pool: [Standing Committee], closed: yes, source: declared}
   Personnel Office:       {seats: 1, rank: 0.75, pool: [Central Committee], closed: yes, turnover: 0, source: declared}
-  Government:             {seats: 7, rank: 0.75, pool: [Politburo, Central Committee], closed: yes, term: at pleasure, source: declared}
-  Premier:                {office of: Government, pool: [Government], closed: yes, term: at pleasure, source: declared}
-  Ministers:              {seats: 37, rank: 0.375, pool: [Ministers], source: declared}
+  Government:             {seats: 7}
+  Ministers:              {seats: 37}
   Military Commission:    {seats: 6, rank: 0.75, term: until next Central Committee, pool: [Politburo], closed: yes, source: declared}
   Military Chairman:      {office of: Military Commission, term: until next Central Committee, pool: [Military Commission], closed: yes, source: declared}
   Commanders:             {seats: 30, rank: 0.375, pool: [Commanders], source: declared}
@@ -29,27 +32,19 @@ issues:
   Plan or market:    {value: 0, source: declared}
   Centre or regions: {value: 0, source: declared}
 
-contenders:            {people: [Hua Guofeng, Ye Jianying, Deng Xiaoping, Li Xiannian, Wang Dongxing], source: declared}
-other eligible people: {number: 900, called: a cadre, source: declared}
+contenders: {people: [Hua Guofeng, Ye Jianying, Deng Xiaoping, Li Xiannian, Wang Dongxing], source: declared}
 branches:
   number:   29
   called:   Province
   members:  1200000
   leanings: {Hua Guofeng: 0.04..0.16, Ye Jianying: 0.04..0.16, Deng Xiaoping: 0.04..0.16, Li Xiannian: 0.02..0.08, Wang Dongxing: 0.02..0.08}
-  ties:     0.2..0.8
-  source:   declared
 
 traits:
-  heads:
-    prestige:          {base: 0.05..0.2, plus: {years_in_politburo: 0..0.01, organisations_led: 0..0.1}, low: 0.02, high: 1, source: declared}
-    competence:        {base: "normal(0, 0.5)", source: declared}
-    capacity:          {base: "lognormal(1, 0.4)", source: declared}
+  faction leaders:
     Mao's line:        {base: -0.05..0.05, plus: {for_mao_line: 0.7..0.95}, source: declared}
     Plan or market:    {base: "normal(0, 0.4) within -1..1", source: declared}
     Centre or regions: {base: "normal(0, 0.4) within -1..1", source: declared}
-  cadres:
-    prestige:          {base: 0.02..0.15, source: declared}
-    competence:        {base: "normal(0, 0.5)", source: declared}
+  other eligible people:
     Mao's line:        {base: "normal(0, 0.4) within -1..1", source: declared}
     Plan or market:    {base: "normal(0, 0.4) within -1..1", source: declared}
     Centre or regions: {base: "normal(0, 0.4) within -1..1", source: declared}
@@ -69,17 +64,15 @@ loyalties:
   - {from: Hu Yaobang, to: Deng Xiaoping, strength: 0.4..0.8, source: declared} # purged with him in 1976
 
 clauses:
+  first:
+  bureau.first:
   delegates:         {means: Provincial Secretaries choose Party Congress by delegation, followed: "beta(5, 2)", source: declared}
   committee:         {means: "Party Congress elects Central Committee from the slate of Personnel Office, in secret", slate followed: "beta(3, 3)", source: declared}
   candidates:        {means: "Party Congress elects Committee Candidates from the slate of Personnel Office, in secret", slate followed: "beta(3, 3)", source: declared}
-  step-up:           Committee Candidates step up to Central Committee [declared]
-  no-vote:           {means: [Committee Candidates sit in Central Committee without a vote, Committee Candidates may not be held together with Central Committee, Politburo Candidates sit in Politburo without a vote, Politburo Candidates may not be held together with Politburo], source: declared}
   top:               {means: "Central Committee elects Politburo, Politburo Candidates, Standing Committee, Military Commission by majority", source: declared}
   chairs:            {means: "Central Committee elects Chairman, Military Chairman by majority", source: declared}
   pleasure:          {means: [Chairman serves at the pleasure of Central Committee, Military Chairman serves at the pleasure of Central Committee], source: declared}
   recall:            {means: "Central Committee dismisses Politburo, Politburo Candidates, Standing Committee, Military Commission by majority", source: declared}
-  expulsion:         Central Committee expels Central Committee by two thirds [declared]
-  committee.recall:  Central Committee dismisses Central Committee by two thirds [declared]
   office:            Politburo elects Personnel Office by majority [declared]
   office.recall:     Politburo dismisses Personnel Office by majority [declared]
   appoint:           {means: Personnel Office appoints Provincial Secretaries, followed: 0.4..0.9, source: declared}
@@ -88,32 +81,18 @@ clauses:
   plenum.agenda:     {means: Chairman sets the agenda of Central Committee, followed: 0.2..0.8, source: declared}
   bureau.agenda:     {means: Chairman sets the agenda of Politburo, followed: 0.2..0.8, source: declared}
   press:             {means: Chairman publishes for Provincial Secretaries, followed: 0.2..0.8, source: declared}
-  policy:            Politburo decides policy by majority [declared]
-  government:        Politburo elects Government by majority [declared]
-  premier:           {means: "Politburo elects Premier by majority, from Government", source: declared}
-  premier.recall:    {means: "Politburo dismisses Government, Premier by majority", source: declared}
-  ministers:         {means: Premier appoints Ministers, followed: 0.2..0.8, source: declared}
-  ministers.recall:  Premier dismisses Ministers [declared]
   commanders:        {means: Military Chairman appoints Commanders, followed: 0.2..0.8, source: declared}
   commanders.recall: Military Chairman dismisses Commanders [declared]
-  factions:          Party Congress forbids factions [declared]
-  censure:           Central Committee censures Central Committee [declared]
-  deviations:        Central Committee condemns deviations [declared]
   bureau.posts:      {means: "those who leave Politburo also leave Standing Committee, Government, Premier, Military Commission", source: declared}
   committee.posts:   {means: "those who leave Central Committee also leave Politburo, Politburo Candidates, Standing Committee, Government, Premier, Military Commission, Personnel Office", source: declared}
   bureau.chair:      Politburo dismisses Chairman by majority [declared]
-  appeal:            Central Committee overturns decisions of Politburo by majority [declared]
 
 events:
   1977-12-10: {name: Hu Yaobang takes over the personnel office, what: Hu Yaobang takes a seat in Personnel Office, source: declared}
 
-behaviour: {as in: ruling-party}
-
 outcomes:
   heads(X):    X sits in Chairman [declared]
   rules(X):    X or a follower of X sits in Chairman [declared]
-  defeats(X):  X sits in Politburo and no other living contender does [declared]
-  out(X):      X does not sit in Politburo [declared]
   governs(X):  X sits in Premier [declared]
   commands(X): X sits in Military Chairman [declared]
 
@@ -123,12 +102,9 @@ measures:
   - patronage of each contender in Politburo
 
 question:
-  text:          Does Hua Guofeng keep the chair of the party?
-  office:        Chairman
-  holder:        Hua Guofeng
-  decisive body: Central Committee
-  prize:         Politburo
-  main outcome:  heads
-  fall:          out
+  text:         Does Hua Guofeng keep the chair of the party?
+  office:       Chairman
+  holder:       Hua Guofeng
+  main outcome: heads
   scope:
     - This case is a check of the simulation, which gets it wrong. Its people, sizes and dates come from a language model's memory.

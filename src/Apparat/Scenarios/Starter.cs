@@ -23,16 +23,24 @@ public static class Starter
         if (!Kinds.Contains(kind))
             throw new ArgumentException($"There is no example \"{kind}\". Use one of {string.Join(", ", Kinds)}.", nameof(kind));
         var scenario = Path.Combine(folder, "scenario.yaml");
-        var (sources, text) = (Path.Combine(folder, "sources.bib"), Text($"{Prefix}sources.bib"));
         if (File.Exists(scenario))
             throw new IOException($"{scenario} already exists. Choose another folder.");
-        // An identical sources file is no obstacle, so an interrupted command can be repeated.
-        if (!File.Exists(sources))
-            WholeFile.Write(sources, text, replace: false);
-        else if (File.ReadAllText(sources) != text)
-            throw new IOException($"{sources} already exists. Choose another folder.");
-        WholeFile.Write(scenario, Text($"{Prefix}{kind}/scenario.yaml").Replace("FOLDER", folder), replace: false);
-        return [scenario, sources];
+        var text = Text($"{Prefix}{kind}/scenario.yaml");
+        // The user gets a copy of a shipped base, to read and to change.
+        List<(string Path, string Text)> beside =
+        [
+            (Path.Combine(folder, "sources.bib"), Text($"{Prefix}sources.bib")),
+            .. from name in ShippedBase.Names
+            where text.Contains($"based on: {name}.yaml", StringComparison.Ordinal)
+            select (Path.Combine(folder, $"{name}.yaml"), ShippedBase.Text(name)),
+        ];
+        // An identical file is no obstacle, so an interrupted command can be repeated.
+        if (beside.Find(file => File.Exists(file.Path) && File.ReadAllText(file.Path) != file.Text).Path is { } other)
+            throw new IOException($"{other} already exists. Choose another folder.");
+        foreach (var file in beside.Where(file => !File.Exists(file.Path)))
+            WholeFile.Write(file.Path, file.Text, replace: false);
+        WholeFile.Write(scenario, text.Replace("FOLDER", folder), replace: false);
+        return [scenario, .. beside.Select(file => file.Path)];
     }
 
     internal static string Text(string resource) => EmbeddedText.Of(typeof(Starter), resource);

@@ -40,11 +40,13 @@ internal static class ParentScenarioMerger
         }
         if (context.Open(file) is not { } bytes)
         {
+            if (ShippedBase.Open(named, context.Diagnostics) is { } shipped)
+                return Over(shipped, child);
             context.Diagnostics.Error(
                 "APP135",
                 named.Span,
                 $"There is no file \"{file}\" in the same folder.",
-                "a scenario in the same folder"
+                $"a scenario in the same folder, or {Writing.List(ShippedBase.Names, "or")}"
             );
             return child;
         }

@@ -447,7 +447,10 @@ internal static class ScenarioShapes
         new(
             "a scenario: the rules, the people, what happens to them, and the question",
             ("scenario", new TextShape("its title")),
-            (ParentScenarioMerger.Key, new TextShape("a scenario in the same folder that supplies everything this file leaves out")),
+            (
+                ParentScenarioMerger.Key,
+                new TextShape("a scenario in the same folder, or soviet-party, that supplies everything this file leaves out")
+            ),
             ("about", new TextShape("what it is about, in a sentence")),
             ("from", new DateShape("the first day")),
             ("until", new DateShape("the last day")),

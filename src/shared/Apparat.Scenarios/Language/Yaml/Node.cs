@@ -47,6 +47,9 @@ public sealed class Node
         init;
     }
 
+    /// <summary>For a node of a file inside the program: where the user's file names that one. It counts as the place of the node.</summary>
+    internal SourceSpan? NamedAt { get; init; }
+
     /// <summary>The items of a list.</summary>
     public ImmutableArray<Node> Items { get; init; } = [];
 
@@ -57,7 +60,7 @@ public sealed class Node
     public bool IsEmpty => Kind == NodeKind.Text && Text.Length == 0;
 
     /// <summary>The place of the whole node.</summary>
-    public SourceSpan Span => Kind == NodeKind.Text ? Part(0, Text.Length) : new(File.Path, Line, Column, 1);
+    public SourceSpan Span => NamedAt ?? (Kind == NodeKind.Text ? Part(0, Text.Length) : new(File.Path, Line, Column, 1));
 
     /// <summary>The value of a key, under either name if it has two; null if there is none.</summary>
     public Node? this[string key] => Value(key) ?? (KeyAliases.Other(key) is { } other ? Value(other) : null);
@@ -67,6 +70,8 @@ public sealed class Node
     /// <summary>The place of a part of a scalar's text, also where it is folded over several lines.</summary>
     public SourceSpan Part(int start, int length)
     {
+        if (NamedAt is { } place)
+            return place;
         var (line, column) = (Line, Column + (Quoted ? 1 : 0));
         for (var i = 0; i < start && i < Text.Length; i++)
         {
