@@ -312,7 +312,7 @@ ending:
     In his Great Terror of 1936-38, about 700,000 people were shot.
   question: How far does Stalin's job explain his defeat of his rivals?
   our verdict: >-
-    A long way, but not all the way. In 1924 and 1928 he needed other leaders' votes. But the job probably won him the congress of 1925,
-    and his rivals' regions, so his victories lasted.
+    Part of the way. The job was the main cause, but only narrowly. In 1924 and 1928 he needed other leaders' votes. The job probably won him
+    the congress of 1925, and his rivals' regions, so his victories lasted.
     The game was built to fit this verdict, and no historian has checked either.
   source: "Blitstein, review of Stalin: A New History; Kotkin, Stalin, vol. 2; Wikipedia, Great Purge"

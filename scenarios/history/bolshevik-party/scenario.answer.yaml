@@ -2,14 +2,15 @@
 # The format is in docs/reference/answers.md.
 opening:
   - says: >-
-      A long way, but not all the way. Among the top leaders he needed allies. But the job probably won him the party's congresses,
-      and helped him take over his rivals' strongholds, so his victories lasted.
+      Part of the way. The job was the main cause, but only narrowly. Among the top leaders he needed allies. The job probably won him
+      the party's congresses, and helped him take over his rivals' strongholds, so his victories lasted.
     if: [local control, moved > 50%, Leningrad against, allies needed in Politburo > 50%]
   - heading: So how far?
     says: >-
-      The job comes first in only one clash of four, and our recount of who backed whom weakens its claim. In all
+      The job comes first in only one clash of four, and our recount weakens its claim. In all
       {old members enough in Central Committee: total} votes that we checked, Stalin would probably have won the Central Committee without
-      those who joined after he got the job. In the Politburo he mostly needed allies, and clearly needed newcomers only against Bukharin.
+      those who joined after he got the job. He needed the congresses because they could have replaced that committee: winning them left
+      his rivals no appeal. In the Politburo he mostly needed allies, and clearly needed newcomers only against Bukharin.
       We still rank the job first, narrowly, because it best explains why Stalin outlasted his allies. Zinoviev and Bukharin were on winning sides too,
       but once they broke with him, his Secretariat helped oust their men in Leningrad and Moscow. Ideas cannot explain that: he won both for and
       against the NEP. Yet the job needed years, which his rivals spent fighting each other.
@@ -91,13 +92,14 @@ story:
       chapter: The job
       heading: He ran the office that gave out posts
       says: >-
-        From 1922 Stalin was General Secretary of the ruling Communist Party. He ran the Secretariat, which appointed officials. This patronage
+        From 1922 Stalin was General Secretary of the ruling Communist Party. He ran the Secretariat, which appointed officials:
+        {officials posted: count} in his first year alone. This patronage
         could form a circle: he chose many local bosses, who picked the delegates to congresses. These elected the Central Committee, which chose and
         removed the top leaders, the Politburo. The historians Heller and Nekrich call appointments his most effective weapon.
       aside: >-
         In late 1923, {named from above} local bosses had been appointed from above. The historian Pavlyuchenkov, who gives that count, concludes
         that by moving officials the Secretariat controlled nearly all local party offices.
-      if:     [own side on 1922-04-03 = 1, named from above < 50%, local control]
+      if:     [own side on 1922-04-03 = 1, named from above < 50%, local control, officials posted]
       source: "Sources: Pavlyuchenkov; Heller and Nekrich; Bazhanov; Lenin's works; Wikipedia"
       rows:   [one-party, stalin-gensec, stalin-secretariat, assignment, circular-flow-argument, delegates-picked, named from above, local control, moved, officials posted, officials posted later, party-structure, politburo-role, politburo-1922, kamenev-base, appointments-weapon]
     - on:      1922-04-03
@@ -123,16 +125,16 @@ story:
       chapter: "Trotsky, 1923-25: allies mattered most"
       heading: Allies mattered most
       says: >-
-        Stalin, Zinoviev and Kamenev formed an alliance, the triumvirate, because they feared Trotsky, the army's leader. Trotsky seemed arrogant,
-        and missed his chance to attack Stalin in April 1923. When he later demanded party democracy, Stalin's staff helped to defeat him. Lenin, the party's founder, died in
+        Stalin, Zinoviev and Kamenev formed an alliance, the triumvirate, because they feared Trotsky, the army's leader. The other two
+        underestimated Stalin. Trotsky seemed arrogant, and missed his chance to attack Stalin in April 1923. When he later demanded party democracy, Stalin's staff helped to defeat him. Lenin, the party's founder, died in
         January 1924. Stalin skilfully used Lenin's cult, appearing as his faithful follower. Critics said that a mass recruitment, the Lenin Enrolment,
         sought obedient members. But in May the leaders heard Lenin's Testament, which advised removing Stalin. He kept his job, and in January 1925
         Trotsky lost the army.
       verdict: Against Trotsky, we judge that allies mattered most, because the Testament put Stalin's job at risk, and Zinoviev and Kamenev defended him.
       if:     [opponents on 1925-01-17 = 1, allies on 1925-01-17 > 50%]
       seems:  conference delegates < 10%
-      source: "Sources: Khlevniuk; Figes; Rogovin; Hatch; Wikipedia. A few historians doubt that the Testament is Lenin's"
-      rows:   [triumvirate, troika-target, trotsky-feared, trotsky-factor, trotsky-writer, trotsky-silent, trotsky-democracy, packed-conference, conference delegates, Moscow workers, Irkutsk, lenin-dies, lenin-cult, stalin-oath, lenin-levy, levy-critics, levy-disputed, testament-rude, testament-postscript, testament-plenum, stalin-vulnerable, zinoviev-saves, trotsky-war-out]
+      source: "Sources: Khlevniuk; Figes; Rogovin; Hatch; Corin; Wikipedia. A few historians doubt that the Testament is Lenin's"
+      rows:   [triumvirate, troika-target, trotsky-feared, stalin-underrated, trotsky-factor, trotsky-writer, trotsky-silent, trotsky-democracy, packed-conference, conference delegates, Moscow workers, Irkutsk, lenin-dies, lenin-cult, stalin-oath, lenin-levy, levy-critics, levy-disputed, testament-rude, testament-postscript, testament-plenum, stalin-vulnerable, zinoviev-saves, trotsky-war-out]
     - on:      1925-12-23
       tab:     Zinoviev
       when:    Zinoviev and Kamenev, 1925-26
@@ -157,7 +159,7 @@ story:
         Stalin's "socialism in one country" promised success without them. Under Lenin's ban on factions (organised groups) the three lost their Politburo seats.
         The secret police raided their printers, and in late 1927 the party expelled them. Zinoviev and Kamenev gave in, and were readmitted.
         Trotsky refused, was exiled to Kazakhstan, and in 1929 was deported.
-      verdict: "We judge that the United Opposition came too late, because the committee elected in 1925 already backed Stalin and Bukharin."
+      verdict: "We judge that the United Opposition came too late, because most of the committee, old members included, already backed Stalin and Bukharin."
       if:     [own side on 1926-07-23 = 4, opponents on 1926-07-23 = 2]
       source: "Sources: Stalin's letters; Nikonov; party resolutions; Gorlizki and Khlevniuk; Wikipedia"
       rows:   [united-opposition-forms, opposition-demands, permanent-revolution, one-country-meaning, committee-majority, pb-1926, former secretaries, ban-on-factions, faction-removals, committee-demotes-kamenev, committee-removes-zinoviev, committee-removes-trotsky, printing-raid, stalin-police-ties, party-expulsion, mass-expulsion, left-submits, readmitted, alma-ata-year, only-trotsky]

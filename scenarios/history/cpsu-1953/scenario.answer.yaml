@@ -63,13 +63,14 @@ story:
         filled most party posts, and got the title of First Secretary. This patronage, or giving of jobs, could form a circle:
         he chose regional bosses, who picked
         the delegates to congresses. These elected the Central Committee, which chose and removed the top leaders:
-        the Presidium, as the Politburo was then called.
+        the Presidium, as the Politburo was then called. By 1956 he is said to have replaced half of the regional bosses, a count that we could not check.
 
         Take Leningrad. In 1953 Khrushchev went there to install Kozlov as boss, in place of a supporter of Malenkov. In 1957 Kozlov backed him,
         and was promoted to the Presidium.
-      source: "Sources: Siegelbaum; the committee's decree of 1955; Time; Encyclopedia.com; Wikipedia"
+      source: "Sources: Siegelbaum; the committee's decree of 1955; Time; Encyclopedia.com; Wikipedia; revision notes for schools"
       if:     senior secretary
-      rows:   [stalin-dies, senior secretary, khrushchev-first, khrushchev-clients, kozlov-installed, kozlov-backs]
+      seems:  bosses replaced
+      rows:   [stalin-dies, senior secretary, bosses replaced, khrushchev-first, khrushchev-clients, kozlov-installed, kozlov-backs]
     - on:      1953-06-25
       tab:     Beria
       when:    Beria, 1953
@@ -87,12 +88,13 @@ story:
       chapter: "Malenkov, 1955: allies probably mattered most"
       heading: Allies probably mattered most
       says: >-
-        Malenkov wanted more goods for consumers, while Khrushchev defended heavy industry and the army's budget. On the Presidium's proposal,
+        Malenkov wanted more goods for consumers, while Khrushchev defended heavy industry and the army's budget. He also launched his own
+        plan for more grain, the Virgin Lands scheme. On the Presidium's proposal,
         the Central Committee found Malenkov unfit as premier. Bulganin became premier, but Malenkov stayed in the Presidium.
       verdict: Against Malenkov, we rank allies first, because the Presidium had no new members yet, and Khrushchev needed his old colleagues' votes.
-      source:  "Sources: Siegelbaum; the committee's decree (Wilson Center); Wikipedia"
+      source:  "Sources: Siegelbaum; the committee's decree (Wilson Center); GlobalSecurity.org; Wikipedia"
       if:      [senior secretary, premier censured]
-      rows:    [heavy-industry, premier censured, malenkov-resigns]
+      rows:    [heavy-industry, virgin-lands, premier censured, malenkov-resigns]
     - on:      1957-06-18
       tab:     The revolt
       when:    The revolt of 1957
@@ -102,13 +104,13 @@ story:
         In 1956 Khrushchev denounced Stalin in his "Secret Speech". Then he moved power from the ministries to the regions. Two old leaders, Molotov
         and Kaganovich, joined Malenkov against him, and {against him: count} of the Presidium's {against him: total} members tried to remove him.
         But he appealed to the Central Committee. Regional bosses demanded that it meet, and Zhukov had its members flown to Moscow. It kept Khrushchev, and removed
-        those three. The historian Joseph Torigian argues that prestige, manoeuvre and force counted for more than patronage.
+        those three as the "Anti-Party Group". The historian Joseph Torigian argues that prestige, manoeuvre and force counted for more than patronage.
       verdict: >-
         In 1957, we rank the job first, because the Presidium had turned on him, and he was saved by a committee full of regional bosses,
         many probably his own choices.
       source:  "Sources: Siegelbaum; Spitsyn; Russian Life; Torigian, through reviews; Wikipedia"
       if:      [opponents on 1957-06-18 > 50%, appeal, flown in]
-      rows:    [secret-speech, regional-councils, the quarrel, against him, appeal, flown in, group-removed, khrushchev-clients]
+      rows:    [secret-speech, regional-councils, the quarrel, against him, appeal, flown in, group-removed, anti-party-group, khrushchev-clients]
     - on:      1958-03-27
       tab:     Premier
       when:    Zhukov and Bulganin, 1957-58
@@ -116,10 +118,11 @@ story:
       heading: He became premier too
       says: >-
         The losers were not shot: Molotov became ambassador to Mongolia, and Malenkov ran a power station. Khrushchev's supporters packed an enlarged
-        Presidium. In October 1957 he had Zhukov removed, on the charge of seeking power through the army. Bulganin had sided with the rebels, and
+        Presidium, where {new in 1957: count} of the {new in 1957: total} members were new. In October 1957 he had Zhukov removed, on the charge of seeking power through the army. Bulganin had sided with the rebels, and
         in March 1958 Khrushchev replaced him as premier. He now led both the party and the government.
       source:  "Sources: Russian Life; Time; Wikipedia"
-      rows:    [molotov-mongolia, malenkov-station, presidium-filled, zhukov-removed, zhukov-charge, bulganin-rebel, khrushchev-premier]
+      if:      new in 1957 > 50%
+      rows:    [molotov-mongolia, malenkov-station, presidium-filled, new in 1957, zhukov-removed, zhukov-charge, bulganin-rebel, khrushchev-premier]
 
 links:
   appoints:

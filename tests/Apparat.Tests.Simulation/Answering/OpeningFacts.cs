@@ -7,8 +7,8 @@ public sealed partial class OpeningFacts : AtTheConsole
 {
     private const string Flagship = "history/bolshevik-party";
     private const string Verdict =
-        "A long way, but not all the way. Among the top leaders he needed allies. But the job probably won him the party's congresses, "
-        + "and helped him take over his rivals' strongholds, so his victories lasted.";
+        "Part of the way. The job was the main cause, but only narrowly. Among the top leaders he needed allies. "
+        + "The job probably won him the party's congresses, and helped him take over his rivals' strongholds, so his victories lasted.";
 
     [Theory]
     [InlineData(Flagship, "explain-stalin.txt")]
@@ -19,7 +19,7 @@ public sealed partial class OpeningFacts : AtTheConsole
 
         Golden.Holds(said.Out, "tests", "Cases", "cli", file);
         Assert.InRange(Figure().Count(said.Out), 1, 20);
-        Assert.InRange(said.Out.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length, 400, 850);
+        Assert.InRange(said.Out.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length, 400, 879);
         Assert.Equal(
             [PrecomputedResults.Origin, $"To run it again: apparat explain {name} --fresh", "The page,"],
             said.Error.TrimEnd().Split('\n').Select((line, i) => i < 2 ? line : line[..(line.IndexOf(',') + 1)])
@@ -52,7 +52,7 @@ public sealed partial class OpeningFacts : AtTheConsole
     {
         var said = await Run("explain", $"{Flagship}/scenario.yaml", "--runs", "2", "--html", Path("page.html"));
 
-        Assert.Matches(@"(?s)A long way.*In a computer model that starts in 1924, Stalin wins \d+% of runs.*How sure", said.Out);
+        Assert.Matches(@"(?s)Part of the way.*In a computer model that starts in 1924, Stalin wins \d+% of runs.*How sure", said.Out);
     }
 
     [Theory]

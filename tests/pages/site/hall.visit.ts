@@ -37,7 +37,7 @@ await visit(host, async (page: Page, { inspect, download }: Visitor) => {
   console.log(`  before the first card: ${(bytes / 1e6).toFixed(3)} MB`);
   assert.ok(bytes <= 600_000);
   assert.match(await page.locator("main").innerText(), /Skip to the answer.*millions died/s);
-  assert.doesNotMatch(await page.locator("body").innerText(), /long way|verdict/i);
+  assert.doesNotMatch(await page.locator("body").innerText(), /of the way|verdict/i);
 
   // A defeat gives a hint, and keeps the history back.
   await card(page, "Smirnov").click();
@@ -104,7 +104,7 @@ await visit(host, async (page: Page, { inspect, download }: Visitor) => {
   const told = (await picture.getAttribute("aria-label"))!;
   for (const words of ["Kaganovich to Moscow; Uglanov to Ukraine", "28 dots to 3", "Part of the way", marked])
     assert.ok(told.includes(words), words);
-  assert.equal(await page.getByText("A long way, but").isVisible(), false);
+  assert.equal(await page.getByText("The job was the main cause").isVisible(), false);
   await inspect("hall-kept");
   assert.equal((await download("Save the picture", "latin1")).slice(1, 4), "PNG");
   for (const name of ["Read the whole answer", "Watch the moving picture", "Could it happen to us?"])
