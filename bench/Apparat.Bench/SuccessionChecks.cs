@@ -17,10 +17,12 @@ internal sealed class SuccessionChecks(ulong seed)
             ),
             ("the Left falls from December 1925 to 1927, and Bukharin in 1928-29", FallInTheRealPeriods),
             ("Leningrad's delegates oppose him in December 1925", LeningradOpposes),
+            ("Trotsky is expelled", run => Expulsions(run).Any(e => run.Names[e.Person] == "Trotsky")),
             ("Stalin ends as premier", run =>
                 Holders(run, "Chairman of Sovnarkom", DateOnly.MaxValue).Contains(run.Scenario.Question!.Holder)
             )
         );
+        PrintLateExpulsions(stalin);
         Print(WithoutPowers(stalin), ("Stalin wins if the job never had its powers", Wins));
         Print(With(stalin, "strike C9"), ("Stalin wins if he cannot dismiss bosses", Wins));
         Print(With(stalin, "without those kept in place grow loyal"), ("Stalin wins if those whom he keeps owe him nothing", Wins));
@@ -69,6 +71,27 @@ internal sealed class SuccessionChecks(ulong seed)
 
         static (string, Func<Trace, double>) Newcomers(DateOnly month) =>
             ($"newcomers in {month:yyyy-MM}", run => 1 - (FirstMembers(run, month) / Holders(run, "Politburo", month).Count));
+    }
+
+    private static IEnumerable<TraceEntry> Expulsions(Trace run) =>
+        run
+            .Entries.Where(e =>
+                e is { Kind: TraceKind.Stood, Value: (int)Standing.Expelled } && run.Scenario.Cast.Contenders.Contains(e.Person)
+            )
+            .DistinctBy(e => e.Person);
+
+    private void PrintLateExpulsions(Scenario world)
+    {
+        var isLate = (
+            from run in Histories.Tell(world, seed, [.. Enumerable.Range(0, Runs)])
+            from expulsion in Expulsions(run)
+            select Fall(run, expulsion.Person) <= world.Calendar.FirstDayOf(expulsion.Turn).AddYears(-1)
+        ).ToList();
+        Console.WriteLine(
+            FormattableString.Invariant(
+                $"| of {isLate.Count} expulsions of contenders, those a year or more after the fall | {100.0 * isLate.Count(late => late) / isLate.Count:0.#} |"
+            )
+        );
     }
 
     private static double FirstMembers(Trace run, DateOnly month) =>

@@ -200,7 +200,18 @@ internal sealed class CardsCommand(Terminal terminal)
                     if (notice is not null)
                         terminal.Say(notice);
                     var frame = new Frame(ProgramVersion.Line, made, provisions);
-                    var results = await PrecomputedResults.Make(scenario, fit, answer.Seed, answer.Runs, frame, runner, teller, cancel);
+                    var scenes = ScenesFile.Beside(studied, scenario);
+                    var results = await PrecomputedResults.Make(
+                        scenario,
+                        fit,
+                        scenes,
+                        answer.Seed,
+                        answer.Runs,
+                        frame,
+                        runner,
+                        teller,
+                        cancel
+                    );
                     files.Write(site, results.ToJson, parse.GetValue(force));
                 }
                 if (answer.IsComplete)

@@ -36,17 +36,17 @@ internal sealed class SavedPicture(string name, MachineWatcher watcher)
             .Where(results.Versions.ContainsKey)
             .Distinct()
             .ToDictionary(name => name, name => results.Versions[name]);
-        return Markup(watcher.View(pair, results.ToldRun, results.ToldRun > 0, Real(votes), counted));
+        return Markup(watcher.View(pair, results.ToldRun, results.WhyPicked, Real(votes), counted));
     }
 
     /// <summary>Any pair. The runs beneath it are simulated.</summary>
     /// <exception cref="OperationCanceledException">It was cancelled.</exception>
-    public async Task<Html> Of(VersionPair pair, int run, bool isPicked, CancellationToken cancel)
+    public async Task<Html> Of(VersionPair pair, int run, string? whyPicked, CancellationToken cancel)
     {
         var counted = new Dictionary<string, RunOutcomes>();
         foreach (var version in Machine.Scenario.Question is null ? [] : new[] { pair.Before, pair.After })
             counted[version.WorldName] = await MachineWatcher.Simulate(version, 0, MachineWatcher.CountedRuns, progress: null, cancel);
-        return Markup(watcher.View(pair, run, isPicked, Real(Recount.Of(name, Machine.Scenario, cancel)), counted));
+        return Markup(watcher.View(pair, run, whyPicked, Real(Recount.Of(name, Machine.Scenario, cancel)), counted));
     }
 
     public JsonObject ToJson(EnsemblePlan version, int run) =>

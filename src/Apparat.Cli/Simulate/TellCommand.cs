@@ -89,7 +89,7 @@ internal sealed class TellCommand(Terminal terminal)
         var pair = told.Change is null
             ? new ChangeMenu(picture.Machine, start.Plan.Seed).WithoutPowers()
             : new(Writing.Capital(told.Change.InWords(scenario)), string.Join(' ', start.Notes), "", start.Unchanged, start.Plan);
-        var markup = await picture.Of(pair, start.Run, start.IsPicked, cancel);
+        var markup = await picture.Of(pair, start.Run, start.WhyPicked, cancel);
         var saved = terminal.Files.Write(page, MovingPicture.Document(scenario.Question?.Text ?? scenario.Name, markup), force);
         terminal.Say($"Saved the moving picture: {saved}");
     }

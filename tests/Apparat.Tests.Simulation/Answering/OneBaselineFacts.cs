@@ -15,7 +15,7 @@ public sealed class OneBaselineFacts : AtTheConsole
     [Theory]
     [InlineData(@"With the powers, Stalin wins in (?<figure>\d+%) of runs", "explain", "--full", "--html", "page.html")]
     [InlineData(@"of the runs instead of (?<figure>\d+%)", "what-if", "Stalin could not appoint officials")]
-    [InlineData(@"Stalin wins (?<figure>\d+%) of them", "tell")]
+    [InlineData(@"Stalin wins (?<figure>\d+%) of runs", "tell")]
     [Trait("Speed", "Slow")]
     public async Task Each_command_on_the_recorded_start_has_it(string place, string command, params string[] options)
     {
@@ -59,7 +59,8 @@ public sealed class OneBaselineFacts : AtTheConsole
 
         var losses = Found($@"Seven, from {month}.*?<b>lost (?<figure>\d+%)", await File.ReadAllTextAsync(Path("page.html")));
         Assert.NotEmpty(losses);
-        Assert.Equal(losses, Found(@"loses it in (?<figure>\d+%)", (await Run("what-if", Flagship, entry)).Out));
+        // Where the wins do not clearly change, the losses are the headline.
+        Assert.Equal(losses, Found(@"(loses it|out of the Politburo more often:) in (?<figure>\d+%)", (await Run("what-if", Flagship, entry)).Out));
     }
 
     [Fact]
@@ -69,7 +70,7 @@ public sealed class OneBaselineFacts : AtTheConsole
         var wins = Found(BarWithTheJob, (await Run("explain", Case, "--html", Path("page.html"))).Out);
 
         Assert.NotEmpty(wins);
-        Assert.Equal(wins, Found(@"Khrushchev wins (?<figure>\d+%) of them", (await Run("tell", Case)).Out));
+        Assert.Equal(wins, Found(@"Khrushchev wins (?<figure>\d+%) of runs", (await Run("tell", Case)).Out));
         Assert.Equal(wins, Found(@"Khrushchev wins (?<figure>\d+%)", await File.ReadAllTextAsync($"{Golden.Root}/docs/model/validity.md")));
     }
 

@@ -53,7 +53,10 @@ public sealed class TellFacts : AtTheConsole
 
         var told = (await Run("tell", "history/bolshevik-party")).Out.Replace('\n', ' ');
 
-        Assert.Matches($"run {closest} .*recorded start.*picked from 1,000, as close to the real history.*Stalin wins \\d+% of them", told);
+        Assert.Matches(
+            $"run {closest} .*recorded start.*picked because it has all 10 real scenes.* of [\\d,]+ runs.*Stalin wins \\d+% of runs",
+            told
+        );
         Assert.Equal(closest, ClosestRun.Among(new(scenario, scenario.RealSeats, 1922, [0, 1, 2, closest]), default));
     }
 

@@ -1,3 +1,5 @@
+using Apparat.Vocabulary;
+
 namespace Apparat.Tests;
 
 /// <summary>Stalin's rise and Khrushchev's come from one simulation.</summary>
@@ -11,14 +13,16 @@ public sealed class TwoSuccessionsFacts : AtTheConsole
     [InlineData("cpsu-1953/check-1964.yaml")]
     [InlineData("cpsu-1953/check-brezhnev.yaml")]
     [InlineData("cpsu-1953/check-one-issue.yaml")]
-    [InlineData("china-1977")]
-    [InlineData("cpsu-1985")]
-    public void All_have_the_same_behaviour_with_the_same_numbers(string file)
+    // Stored games play these two, so they lack the four milder rules of the recorded cases.
+    [InlineData("china-1977", false)]
+    [InlineData("cpsu-1985", false)]
+    public void All_have_the_same_behaviour_with_the_same_numbers(string file, bool isMilder = true)
     {
         var other = ScenarioFile.Load($"history/{file}");
+        Word[] lacks = isMilder ? [] : [new RenewedTruce(), new SlowExpulsion(), new SplitAlliance(), new SanctionsInAnswer()];
 
-        Assert.Equal(Behaviour(Stalin), Behaviour(other));
-        Assert.Equal(2, other.Defeats.Length);
+        Assert.Equal(Behaviour(Stalin).Where(word => !lacks.Contains(word)), Behaviour(other));
+        Assert.Equal(6 - lacks.Length, other.Defeats.Length);
         // A power has numbers of its own, such as how often a patron dismisses. Only the share of a clause belongs to its case.
         var shared = Stalin
             .Parameters.Where(one => !one.Name.Contains('.') && other.Parameters.Any(same => same.Name == one.Name))
@@ -78,7 +82,7 @@ public sealed class TwoSuccessionsFacts : AtTheConsole
             "to expel",
             "The police send .{1,40} into exile",
             @"Joint Plenum \(the Central Committee and the Control Commission together\)",
-            "appoints a new boss of (Ukraine|Moscow|Leningrad|Urals|Siberia|North Caucasus|Transcaucasia)",
+            "appoints (Kaganovich as boss of Ukraine|(Uglanov|Molotov) as boss of Moscow|Kirov as boss of Leningrad|Syrtsov as boss of Siberia)",
         ];
 
         Assert.InRange(words.Length, 800, 999);

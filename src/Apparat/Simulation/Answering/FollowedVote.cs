@@ -3,7 +3,7 @@ namespace Apparat;
 /// <summary>One vote for a removal, and the way from the voter's appointment to it.</summary>
 /// <param name="Appointment">The office seats the voter.</param>
 /// <param name="Congress">The last one to which the voter led delegates before getting a vote; null if there was none.</param>
-/// <param name="Promotion">The voter enters the body that votes; null if the appointment was to that body.</param>
+/// <param name="Promotion">The voter enters the body that votes; null if the appointment was to that body, or they sat there already.</param>
 /// <param name="Vote">The removal.</param>
 /// <param name="Indebted">Of the votes for it, those of people who have their seats thanks to the appointer.</param>
 internal sealed record FollowedVote(TraceEntry Appointment, CongressCount? Congress, TraceEntry? Promotion, TraceEntry Vote, int Indebted)

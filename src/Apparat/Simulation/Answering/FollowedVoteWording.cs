@@ -115,13 +115,15 @@ internal sealed class FollowedVoteWording
     private string Appointment(FollowedVote found)
     {
         var (name, post) = (_phrases.Name(found.Appointer), found.Appointment.Organ);
-        var appointer = found.Congress is null ? name : $"{name}'s office";
         var whom = _phrases.IsNamed(found.Voter) ? _phrases.Name(found.Voter) : null;
-        if (found.Congress is { Own.Branch: var branch })
-            return $"{appointer} appoints {(whom is null ? "a new" : $"{whom} as")} boss of {CareerWording.Place(Scenario.Cast, branch)}.";
+        if (found.Congress is not null || found.IsFromNamedBranch(Scenario))
+        {
+            var branch = CareerWording.Place(Scenario.Cast, (int)found.Appointment.Value);
+            return $"{name}'s office appoints {(whom is null ? "a new" : $"{whom} as")} boss of {branch}.";
+        }
         return _phrases.IsPost(post)
-            ? $"{appointer} appoints {(whom is null ? "a new" : $"{whom} as")} {Scenario.Charter[post].Name}."
-            : $"{appointer} appoints {whom ?? "a new member"} to {The(post)}.";
+            ? $"{name} appoints {(whom is null ? "a new" : $"{whom} as")} {Scenario.Charter[post].Name}."
+            : $"{name} appoints {whom ?? "a new member"} to {The(post)}.";
     }
 
     private string Promotion(TraceEntry placed, string voter) =>

@@ -26,6 +26,12 @@ internal sealed record PrecomputedResults(
     /// <summary>With a recorded start: the number of the unchanged run that is <see cref="ClosestRun">closest to the record</see>.</summary>
     public int? ClosestRun { get; init; }
 
+    /// <summary>How that run stands to the scenes of its case; null if it was picked without any.</summary>
+    public SceneSearch? Search { get; init; }
+
+    /// <summary>Why that run was picked, to follow "was picked"; null if none was.</summary>
+    public string? WhyPicked => ClosestRun is null ? null : Search?.InWords ?? $"from {Figures.Count(Runs)}, as close to the real history.";
+
     /// <summary>One vote of that run, or else of the first; null if it has none to follow back.</summary>
     public VoteStory? Vote { get; init; }
 
@@ -41,6 +47,7 @@ internal sealed record PrecomputedResults(
     public static async Task<PrecomputedResults> Make(
         Scenario scenario,
         FitResult? fit,
+        SceneList? scenes,
         ulong seed,
         int runs,
         Frame frame,
@@ -57,7 +64,11 @@ internal sealed record PrecomputedResults(
         cancel.ThrowIfCancellationRequested();
         foreach (var name in versions.Keys.Except(trials.Tested.Append(trials.FromTheFirstDay).Select(plan => plan.WorldName)).ToList())
             versions[name] = versions[name].WithMediansOnly();
-        int? closest = scenario.RealSeats is null ? null : Apparat.ClosestRun.Among(trials.Unchanged, cancel);
+        (int? closest, SceneSearch? search) = (null, null);
+        if (scenario.RealSeats is not null && scenes is not null)
+            (closest, search) = Apparat.ClosestRun.ByScenes(trials.Unchanged, scenes, progress, cancel);
+        else if (scenario.RealSeats is not null)
+            closest = Apparat.ClosestRun.Among(trials.Unchanged, cancel);
         return new(
             ProgramVersion.Results,
             DigestOf(scenario, fit),
@@ -70,6 +81,7 @@ internal sealed record PrecomputedResults(
         {
             IsIntact = true,
             ClosestRun = closest,
+            Search = search,
             Vote = FollowedVoteWording.StoryOf(trials.Unchanged, closest ?? 0),
         };
     }
@@ -112,7 +124,12 @@ internal sealed record PrecomputedResults(
             return null;
         var trials = ResultsWithOtherTiming.VariantsOf(this, scenario, fit);
         return await Holds(scenario, fit, [trials.Period.With, trials.Period.Without], cancel).ConfigureAwait(false)
-            ? new(trials, Versions, Tables(hasSections)) { ToldRun = ClosestRun ?? 0, SavedVote = Vote }
+            ? new(trials, Versions, Tables(hasSections))
+            {
+                ToldRun = ClosestRun ?? 0,
+                WhyPicked = WhyPicked,
+                SavedVote = Vote,
+            }
             : null;
     }
 

@@ -147,8 +147,9 @@ internal sealed class SimulationWording(SimulationResults results)
             return "";
         var (start, test) = (_trials.Scenario.Calendar.From, _trials.Period);
         var day = _trials.Scenario.Question!.Branch ?? start;
+        var begins = _trials.Scenario.RealSeats is null ? When(day) : $"{When(start)} and keeps the real seats until {When(day)}";
         var wins =
-            $"In a computer model{WithChanges} that starts in {When(day)}, {Holder} wins {Percent(test.With)} of runs with the powers of the office";
+            $"In a computer model{WithChanges} that starts in {begins}, {Holder} wins {Percent(test.With)} of runs with the powers of the office";
         var authors = IsChanged ? null : limits;
         if (_trials.Scenario.RealSeats is not null)
             return $"{wins}. It is {Percent(test.Without)} if the office loses them then, and {Percent(_main.Without)} if it never had any. {authors ?? Basis}";

@@ -49,8 +49,8 @@ internal sealed class VoteFollower
         where rule.Influences.Any(power => power.Hold == Hold.Fill && (power.From == office || power.From == charter[office].OfficeOf))
         select clause.Id;
 
-    // An invented person comes before a real one, whose career it would misstate.
-    private (bool, bool, bool, bool, bool, bool) HowTelling(FollowedVote found)
+    // A real appointee comes first. An invented person comes before any other real one, whose career it would misstate.
+    private (bool, bool, bool, bool, bool, bool, bool) HowTelling(FollowedVote found)
     {
         var removesSomebodyElse = !found.Vote.Move.Struck.Contains(found.Appointer);
         var bringsLoyalDelegates = found.Congress?.Own.Patron == found.Appointer;
@@ -59,6 +59,7 @@ internal sealed class VoteFollower
         var isElectedByThatCongress = found.Promotion?.Turn == found.Congress?.Own.Turn;
         return (
             removesSomebodyElse,
+            CareerWording.IsRealAppointment(_scenario, found.Appointment),
             bringsLoyalDelegates,
             found.IsFromNamedBranch(_scenario),
             isInvented,
@@ -142,16 +143,18 @@ internal sealed class VoteFollower
         var indebted = backers.AggregateBy(backer => backer.Seat.By, 0, (votes, backer) => votes + backer.Yes).ToDictionary();
         foreach (var (_, seat) in backers)
         {
-            if (_careers.GetValueOrDefault((seat.Person, seat.Organ)) is var (appointment, congress))
-                yield return new(
-                    appointment,
-                    congress,
-                    seat == appointment ? null : seat,
-                    vote,
-                    indebted.GetValueOrDefault(appointment.By)
-                );
+            if ((RealAppointee(seat.Person) ?? _careers.GetValueOrDefault((seat.Person, seat.Organ))) is not var (appointment, congress))
+                continue;
+            var isPromotion = seat != appointment && seat.Turn >= (congress?.Own.Turn ?? appointment.Turn);
+            yield return new(appointment, congress, isPromotion ? seat : null, vote, indebted.GetValueOrDefault(appointment.By));
         }
     }
+
+    // Somebody who holds a post that they really got is followed even if they had their vote before.
+    private Career? RealAppointee(PersonId person) =>
+        _scenario
+            .Charter.Organs.Select(post => _inPost.GetValueOrDefault((person, post.Id)))
+            .FirstOrDefault(career => career is not null && CareerWording.IsRealAppointment(_scenario, career.Appointment));
 
     private IEnumerable<OrganId> PartsOf(OrganId body) => _scenario.Charter[body].Joins.SelectMany(PartsOf).Prepend(body);
 }

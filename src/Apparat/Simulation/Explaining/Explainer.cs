@@ -99,7 +99,18 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
 
     private async Task<ExplainResult> Renew(Scenario scenario, CaseAnswer answer, FitResult? fit, int runs, Frame frame)
     {
-        var made = await PrecomputedResults.Make(scenario, fit, request.Seed, runs, frame, simulator.Runner(), simulator.Progress, cancel);
+        var scenes = ScenesFile.Beside(_name, scenario);
+        var made = await PrecomputedResults.Make(
+            scenario,
+            fit,
+            scenes,
+            request.Seed,
+            runs,
+            frame,
+            simulator.Runner(),
+            simulator.Progress,
+            cancel
+        );
         return new(scenario, answer, (await made.For(scenario, fit, hasSections: true, cancel))!, frame) { Saved = made };
     }
 
@@ -129,7 +140,11 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
 
         var tables = study is null ? SimulationResults.InShort(trials, set, frame) : ExplanationReport.OfTheRuns(study, frame);
         // The page follows the same vote as with the saved results.
-        var results = new SimulationResults(trials, versions, tables) { ToldRun = saved.Results?.ToldRun ?? 0 };
+        var results = new SimulationResults(trials, versions, tables)
+        {
+            ToldRun = saved.Results?.ToldRun ?? 0,
+            WhyPicked = saved.Results?.WhyPicked,
+        };
         return new(scenario, answer, results, frame) { SimulatedRuns = set.Runs, Contributions = study?.Shares ?? [] };
 
         // Of a model that misses its own case, a page shows only the first pair.

@@ -9,8 +9,8 @@ internal sealed record ChronicleStart(EnsemblePlan Plan, int Run, ImmutableArray
     /// <summary>The version with the same start and without the change.</summary>
     public required EnsemblePlan Unchanged { get; init; }
 
-    /// <summary>Whether the run is that which, unchanged, was picked as close to the record.</summary>
-    public bool IsPicked { get; init; }
+    /// <summary>Why the run, unchanged, was picked as close to the record; null if it was not.</summary>
+    public string? WhyPicked { get; init; }
 
     /// <summary>Why the saved results, which name the picked run, are not used.</summary>
     public IReadOnlyList<string> Notices { get; init; } = [];
@@ -45,19 +45,24 @@ internal sealed record ChronicleStart(EnsemblePlan Plan, int Run, ImmutableArray
                 ? $"The real seats of {DateText.MonthOf(real.Until)} would undo this change, so all is simulated from the first day."
             : "It has the alliances of the recorded start.",
             SideEffects.Of(scenario, change),
-            closest is not null && change is not null
-                ? "It has the random draws of the run that was picked as close to the real history."
-                : closest?.Why ?? "",
+            closest is not { } picked ? ""
+            : change is not null ? "It has the random draws of the run that was picked as close to the real history."
+            : $"This run was picked {picked.Why} {picked.Wins}",
         ];
         return new(plan, run ?? closest?.Run ?? 0, [.. notes.Where(note => note.Length > 0)])
         {
             Unchanged = unchanged,
-            IsPicked = closest is not null,
+            WhyPicked = closest?.Why,
             Notices = notices,
         };
     }
 
-    private static async Task<(int Run, string Why)?> Closest(string name, EnsemblePlan plan, Action<string> tell, CancellationToken cancel)
+    private static async Task<(int Run, string Why, string Wins)?> Closest(
+        string name,
+        EnsemblePlan plan,
+        Action<string> tell,
+        CancellationToken cancel
+    )
     {
         var (scenario, question) = (plan.Scenario, plan.Scenario.Question!);
         if (
@@ -69,8 +74,8 @@ internal sealed record ChronicleStart(EnsemblePlan Plan, int Run, ImmutableArray
         var wins = saved.Versions[plan.WorldName].WinsOfEach(scenario).Find(one => one.Contender == question.Holder).Wins;
         return (
             run,
-            $"This run was picked from {Figures.Count(wins.OutOf)}, as close to the real history and rich in events. "
-                + $"{scenario[question.Holder].Name} wins {CardResultsWording.Percent(wins.Share)} of them; --run 1 tells another."
+            saved.WhyPicked!,
+            $"{scenario[question.Holder].Name} wins {CardResultsWording.Percent(wins.Share)} of runs; --run 1 tells another."
         );
     }
 }

@@ -29,6 +29,12 @@ internal sealed class CareerWording(Trace trace, TraceEntryWording phrases)
             : $"a veteran of {body}";
     }
 
+    /// <summary>Whether an entry gives a branch one of the bosses whom it names as its next.</summary>
+    public static bool IsRealAppointment(Scenario scenario, TraceEntry e) =>
+        e.Kind == TraceKind.Placed
+        && scenario.Charter[e.Organ].LeadsBranches
+        && scenario.Cast.Branches.ElementAtOrDefault((int)e.Value)?.NextBosses.Contains(e.Person) == true;
+
     /// <summary>A branch by its name. One that has only a number is nothing that a reader could know.</summary>
     public static string Place(Cast cast, int branch) =>
         cast.Branches.ElementAtOrDefault(branch) switch

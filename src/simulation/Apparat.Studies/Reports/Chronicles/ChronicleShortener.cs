@@ -67,7 +67,7 @@ internal sealed class ChronicleShortener
             SilenceConsequences();
             for (var i = 0; i <= entries.Length; i++)
             {
-                _lines.AddRange(asides[(turn, _toldBefore + i)].Select(_asides.Line).OfType<ChronicleLine>());
+                _lines.AddRange(asides[(turn, _toldBefore + i)].Select(_asides.Line).OfType<ChronicleLine>().Select(WithEndOfAlliance));
                 if (i < entries.Length)
                     Tell(i);
             }
@@ -107,6 +107,9 @@ internal sealed class ChronicleShortener
             case TraceKind.Renewed:
                 Renewal(i, line);
                 break;
+            case TraceKind.Placed when CareerWording.IsRealAppointment(_scenario, e):
+                Add(line with { Reason = null }, _phrases.Takes(line.Person!, [e.Organ], e.By, branch: Branch([e])));
+                break;
             case TraceKind.Placed or TraceKind.Left when IsTold(e):
                 Person(i, line);
                 break;
@@ -138,6 +141,20 @@ internal sealed class ChronicleShortener
                 _lines.Add(line);
                 break;
         }
+    }
+
+    // An alliance is over once some of its members are condemned, and the others are not.
+    private ChronicleLine WithEndOfAlliance(ChronicleLine line)
+    {
+        if (line.Aside is not FactionCharge { Members: var condemned })
+            return line;
+        var split = _formed
+            .Except(_ended)
+            .FirstOrDefault(one => one.Members.Any(condemned.Contains) && !one.Members.All(condemned.Contains));
+        if (split is null)
+            return line;
+        _ended.Add(split);
+        return line with { Text = $"{line.Text} That ends {split.Name}.", IsBreak = true };
     }
 
     private void Add(ChronicleLine line, string text) => _lines.Add(line with { Text = Writing.Capital(text) });
@@ -538,6 +555,7 @@ internal sealed class ChronicleShortener
                     || _month.IsVotedOut(i)
                     || _month.IsBack(i)
                     || Renewal(e),
+                TraceKind.Placed when CareerWording.IsRealAppointment(_scenario, e) => false,
                 TraceKind.Placed when e.Clause == default && _month.IsFilledByEvent(i, _scenario) => true,
                 TraceKind.Placed => (_month.IsBack(i) && !_month.IsBackFromVote(i)) || Renewal(e),
                 _ => false,

@@ -92,6 +92,7 @@ internal sealed class HighlightPicker(Scenario scenario)
             { } e when IsLeader(e.Person) && line.Seats.Any(IsTop) => Weight.Outcome,
             { } e when line.ChangesStanding && IsLeader(e.Person) => Weight.Outcome,
             { } e when IsReading(e) || IsForcedVote(e) || IsAboutDocument(e) => Weight.TurningPoint,
+            { } e when CareerWording.IsRealAppointment(scenario, e) => Weight.Cause,
             _ when line.IsAboutTitle => Weight.Setting,
             { } e
                 when IsLeader(e.Person)
@@ -145,7 +146,7 @@ internal sealed class HighlightPicker(Scenario scenario)
 
     private bool IsReading(TraceEntry e) => e.Kind == TraceKind.Heard && e.Organ == scenario.Documents[(int)e.Value].Audiences[^1];
 
-    private static bool IsAboutDocument(TraceEntry e) => e.Asks?.Parts.Any(part => part.What is DocumentId) == true;
+    public static bool IsAboutDocument(TraceEntry e) => e.Asks?.Parts.Any(part => part.What is DocumentId) == true;
 
     // A vote that a document asks for has no mover.
     private static bool IsForcedVote(TraceEntry e) =>

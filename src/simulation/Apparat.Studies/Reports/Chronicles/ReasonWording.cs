@@ -6,7 +6,7 @@ internal sealed class ReasonWording(Trace trace, TraceEntryWording phrases)
     public const string FromTheRecord = "it is taken from the real record";
 
     private const string ByVote = "a vote has decided it";
-    private const string SeveralThings = "several things: ";
+    private const string SeveralThings = "among other things, ";
 
     private readonly Scenario _scenario = trace.Scenario;
 

@@ -1,15 +1,37 @@
 namespace Apparat;
 
 /// <summary>
-/// Finds the run that best illustrates the record. First, the contenders must leave the body that is fought over in their real order. Then
-/// it must show the most causes at work, and the holder's known supporters must stay as loyal as possible. Among such runs, that body has
-/// most nearly its real members, turn by turn.
+/// Finds the run that best illustrates the record. First, it must have the most of its case's scenes. Then the contenders must leave the
+/// body that is fought over in their real order. Then it must show the most causes at work, and the holder's known supporters must stay as
+/// loyal as possible. Among such runs, that body has most nearly its real members, turn by turn.
 /// </summary>
 internal static class ClosestRun
 {
     private const int Never = int.MaxValue;
 
-    /// <summary>Its number; the lowest of equals.</summary>
+    // Telling a run costs far more than looking for its scenes.
+    private const int MostTold = 1000;
+
+    /// <summary>Its number, among as many runs as the list of scenes asks for, and how it stands to those scenes.</summary>
+    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    public static (int Run, SceneSearch Search) ByScenes(
+        EnsemblePlan plan,
+        SceneList list,
+        IProgress<EnsembleProgress>? progress,
+        CancellationToken cancel
+    )
+    {
+        var done = 0;
+        int[] numbers = [.. list.Also.Union(Enumerable.Range(0, list.Runs))];
+        var fullest = SceneSearch.Fullest(plan.World, plan.Seed, list.Scenes, numbers, Report, cancel);
+        var run = Among(plan with { Numbers = [.. numbers.Where(fullest.ContainsKey).Take(MostTold)] }, cancel);
+        var alike = fullest.Keys.Count(number => number < list.Runs);
+        return (run, new(list.Runs, alike, list.Scenes.Length, [.. fullest[run].Select(scene => scene.Name)]));
+
+        void Report() => progress?.Report(new(++done, numbers.Length, "the search for the scenes"));
+    }
+
+    /// <summary>Its number, among the runs of a plan and whatever their scenes; the lowest of equals.</summary>
     /// <exception cref="OperationCanceledException">It was cancelled.</exception>
     public static int Among(EnsemblePlan plan, CancellationToken cancel)
     {
