@@ -85,7 +85,7 @@ public sealed partial class ExplanationPageFacts
             var (watch, saved) = (View.Value.Watch, View.Value.Watch.Saved.Single(one => one.Choice == new ChangeChoice(question)));
 
             Assert.Equal(1000, saved.Finding!.Runs);
-            Assert.All([saved.Change.Before!, saved.Change.After!], version => Assert.Matches("^[WSO]{100}$", watch.View.Fates[version]));
+            Assert.All([saved.Change.Before!, saved.Change.After!], version => Assert.Equal(1000, watch.View.Fates[version].Runs));
         });
 
     [Fact]
@@ -129,7 +129,17 @@ public sealed partial class ExplanationPageFacts
 
         var inSteps = Answer(call).Fates + Answer(call with { From = 2, Runs = 6 }).Fates;
 
-        Assert.Equal(watch.View.Fates[watch.View.Pair.Change.After!][..8], inSteps);
+        var saved = PrecomputedResults.Read(Name)!.Versions[watch.View.Pair.Change.After!];
+        Assert.Equal(WatchCall.WatcherOf(Open).FatesIn(saved)[..8], inSteps);
+    }
+
+    [Fact]
+    public void The_picture_has_the_figures_of_the_answers_bars()
+    {
+        var (view, change) = (View.Value.Watch.View, View.Value.Watch.View.Pair.Change);
+
+        Assert.All([view.Fates[change.Before!], view.Fates[change.After!]], tally => Assert.Contains(tally.Won, View.Value.Answer));
+        Assert.Equal(1000, view.Fates[change.Before!].Runs);
     }
 
     [Fact]

@@ -36,6 +36,23 @@ public sealed class ChangedHistoryFacts : AtTheConsole
         }
     }
 
+    [Fact]
+    public void An_address_of_version_0_10_plays_the_run_that_it_showed()
+    {
+        var call = new PairCall(Stalin, Seed, new(), Run: 966) { IsEarlier = true };
+
+        var pair = call.Answer(Open, _ => { }, CancellationToken.None).Pair!;
+
+        Assert.Equal("cb6507de3dc14a0c19b8c7e8cf54b26c", pair.Left!.Fingerprint);
+        Assert.DoesNotContain("Syrtsov", pair.People!);
+    }
+
+    [Theory]
+    [InlineData("What if Stalin could not appoint officials?", false)]
+    [InlineData("What if party elections had been fair?", true)]
+    public void The_arrow_shows_the_power_to_appoint_and_no_other(string question, bool isShown) =>
+        Assert.All(Pair(Open, new(question)).Right!.Months, month => Assert.Equal(isShown, month.HasPowers));
+
     [Theory]
     [InlineData(ChangeMenu.Unite, 21, "only from February 1924 to December 1929")]
     [InlineData(ChangeMenu.Unite, 93, "only from February 1924 to December 1929")]
@@ -84,6 +101,7 @@ public sealed class ChangedHistoryFacts : AtTheConsole
     [InlineData("board")]
     [InlineData("association")]
     [InlineData("party")]
+    [InlineData("succession")]
     public async Task A_new_scenario_is_saved_as_one_file_in_which_its_names_stay_text(string kind)
     {
         Assert.Equal(ExitCode.Done, (await Run("new", Path("mine"), "--kind", kind)).Code);
@@ -97,7 +115,7 @@ public sealed class ChangedHistoryFacts : AtTheConsole
         Assert.DoesNotMatch("<img|<link|<script src", page);
         var view = ViewIn(page);
         Assert.Contains("Basil</script><img>", view.Stage.People);
-        Assert.Equal([100, 100], view.Fates.Values.Select(fates => fates.Length));
+        Assert.Equal([100, 100], view.Fates.Values.Select(tally => tally.Runs));
         Assert.Equal((2, 2), (view.Pair.Left!.Run, view.Pair.Right!.Run));
     }
 

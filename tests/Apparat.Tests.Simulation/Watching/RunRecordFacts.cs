@@ -62,6 +62,19 @@ public sealed class RunRecordFacts
             for (var body = 0; body < bodies.Length; body++)
             {
                 var (seated, followers, all) = bodies[body];
+                // Where a congress meets, the bosses are those who lead its delegates.
+                var delegations = trace.Delegations.Where(sent => machine.MonthOf(sent.Turn) == month && !sent.Leader.IsNone).ToList();
+                if (
+                    machine.KindOf(machine.Bodies[body]) == StageBodyKind.Bosses
+                    && delegations.Exists(sent => machine.Bodies.Contains(sent.Body))
+                )
+                    seated =
+                    [
+                        .. delegations
+                            .Where(sent => machine.Bodies.Contains(sent.Body))
+                            .GroupBy(sent => sent.Branch)
+                            .Select(branch => (branch.Last().Leader.Index, branch.Last().Patron.Index)),
+                    ];
                 var figures = record.Months[month].Counts[body];
                 if (machine.KindOf(machine.Bodies[body]) == StageBodyKind.Counted)
                 {

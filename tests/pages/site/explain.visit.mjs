@@ -125,7 +125,7 @@ await visit(host, async (page, { press, inspect, printedPages, kept }) => {
   for (const [part, words] of Object.entries({
     model: "So it illustrates the theory",
     supporters: "Lines are medians",
-    answer: "A long way",
+    answer: "Part of the way",
   })) {
     await page.evaluate((part) => (location.hash = `page=explain&part=${part}`), part);
     await page.waitForFunction(
@@ -150,7 +150,7 @@ await visit(host, async (page, { press, inspect, printedPages, kept }) => {
     await question.press("Enter");
     await page.locator(".run-side h2", { hasText: await question.textContent() }).waitFor();
     await shown(isRefused ? "The simulation cannot answer this" : "How sure is this? (1000 runs)");
-    assert.equal(await page.locator(".many-runs", { hasText: "of 100 runs" }).count(), isRefused ? 1 : 2);
+    assert.equal(await page.locator(".many-runs", { hasText: "of 1,000 runs" }).count(), isRefused ? 1 : 2);
   }
   await page.locator(".menu", { hasText: "Give the post to another" }).locator(".offer").first().press("Enter");
   await shown("Of the rivals, Bukharin wins most often");

@@ -29,16 +29,11 @@ internal sealed class Machine
     public ImmutableArray<string> Powers => OfficePowers.Of(Charter, Office);
 
     /// <summary>The office's powers to appoint or nominate, each with its clause.</summary>
-    public IEnumerable<(string Name, ClauseId Clause)> PowersOverSeats
-    {
-        get
-        {
-            var (powers, clauses) = (Powers, Filled(Charter, Office).Select(hold => hold.Clause.Id).ToHashSet());
-            return Charter
-                .Provisions.Where(p => clauses.Contains(p.Clause.Id) && powers.Contains(p.Name))
-                .Select(p => (p.Name, p.Clause.Id));
-        }
-    }
+    public IEnumerable<(string Name, ClauseId Clause)> PowersOverSeats => PowersBehind(Filled(Charter, Office));
+
+    /// <summary>Those of them that the picture's arrow stands for. It leads to the lowest body over whose seats the office has any power.</summary>
+    public IEnumerable<string> PowersOfTheArrow =>
+        PowersBehind(Bodies.Select(StrongestHolds).FirstOrDefault(holds => holds.Count > 0) ?? []).Select(power => power.Name);
 
     /// <summary>Another office that appoints the lowest body of the picture; null if there is none.</summary>
     public Organ? OtherAppointer => Charter.Organs.FirstOrDefault(one => one.Id != Office && IsOnePerson(one) && Fills(one.Id, Bodies[0]));
@@ -107,12 +102,17 @@ internal sealed class Machine
                 : new StageRegion[]
                 {
                     new(
-                        (own.Count == 0 ? "" : "smaller ") + Inflection.Plural(CareerWording.Kind(branches[others[^1]])),
+                        KindOfRest() + Inflection.Plural(CareerWording.Kind(branches[others[^1]])),
                         others,
                         others.Any(at => branches[at].IsSizeAssumed)
                     ),
                 },
         ];
+
+        string KindOfRest() =>
+            own.Count == 0 ? ""
+            : own.TrueForAll(one => one.Item.Members > branches[others[^1]].Members) ? "smaller "
+            : "other ";
     }
 
     private ImmutableArray<OrganId> BodiesWithoutDelegates()
@@ -123,6 +123,19 @@ internal sealed class Machine
             : [Charter[Office].OfficeOf ?? filled[0]];
         var electors = Charter.Organs.Where(body => !IsOnePerson(body) && Fills(body.Id, upper[0])).Select(body => body.Id);
         return [.. filled.Take(1).Concat(electors.Take(1)).Except(upper).Concat(upper).Distinct()];
+    }
+
+    private IEnumerable<(string Name, ClauseId Clause)> PowersBehind(IEnumerable<(Clause Clause, Influence Influence)> holds)
+    {
+        var (powers, clauses) = (Powers, holds.Select(hold => hold.Clause.Id).ToHashSet());
+        return Charter.Provisions.Where(p => clauses.Contains(p.Clause.Id) && powers.Contains(p.Name)).Select(p => (p.Name, p.Clause.Id));
+    }
+
+    // The office's powers to appoint members of a body, or else those to nominate them.
+    private List<(Clause Clause, Influence Influence)> StrongestHolds(OrganId body)
+    {
+        var holds = Filled(Charter, Office).Where(hold => IsIn(hold.Influence.To, body)).ToList();
+        return holds.FindAll(hold => hold.Influence.Hold == Hold.Fill) is [_, ..] appointing ? appointing : holds;
     }
 
     private bool Fills(OrganId by, OrganId seats) =>
@@ -141,7 +154,7 @@ internal sealed class Machine
     private StageBody BodyOnStage(OrganId body, int place)
     {
         var kind = KindOf(body);
-        var holds = Filled(Charter, Office).Where(hold => IsIn(hold.Influence.To, body)).Select(hold => hold.Influence.Hold).ToList();
+        var holds = StrongestHolds(body).ConvertAll(hold => hold.Influence.Hold);
         return new(
             kind == StageBodyKind.Bosses && !Scenario.Lesson.Terms.IsEmpty ? "Local bosses" : Charter[body].Name,
             kind,

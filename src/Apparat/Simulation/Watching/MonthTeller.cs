@@ -6,10 +6,15 @@ namespace Apparat;
 /// <param name="alliances">Those with a name.</param>
 internal sealed class MonthTeller(Machine machine, Func<Trace, Trace> rename, NamedAlliance[] alliances)
 {
+    // In letters. An entry gives up its reason if the notes on the dots would not fit beside it.
+    private const int RoomOnAPhone = 230;
+
     private enum Weight
     {
         Fall,
+        Document,
         Congress,
+        Expulsion,
         Sanction,
         Break,
         Vote,
@@ -28,26 +33,47 @@ internal sealed class MonthTeller(Machine machine, Func<Trace, Trace> rename, Na
             .Lines()
             .Where(line => !line.When.StartsWith("During", StringComparison.Ordinal) && !IsPassing(line))
             .ToLookup(line => line.Act is { } act ? machine.MonthOf(act.Turn) : machine.MonthOf(line.Day));
-        RunMonth[] months =
-        [
-            .. seats.Months.Select(
-                (month, at) =>
-                    month with
-                    {
-                        Event = lines[at].MinBy(line => (Weigh(line), IsRejected(line))) is { } line ? Told(line, lines[at]) : null,
-                    }
-            ),
-        ];
-        return new(plan.WorldName, run, months, [.. seats.Spells], [.. seats.Assemblies], Ending(trace, seats))
+        var (captions, followed) = (new SeatCaptions(machine, seats), VoteFollower.Of(trace)?.Find());
+        RunMonth[] months = [.. seats.Months.Select((month, at) => month with { Event = EventOf(at) })];
+        return new(plan.WorldName, run, months, [.. seats.Spells], [.. seats.Assemblies], captions.Ending(trace))
         {
+            Followed = followed is { Vote: var removal }
+                ? new(
+                    followed.Voter.Index,
+                    machine.MonthOf(followed.Appointment.Turn),
+                    machine.MonthOf(removal.Turn),
+                    phrases.Asks(removal)
+                )
+                : null,
             Fingerprint = trace.Fingerprint.ToString(),
             Fingerprints = [.. seats.Fingerprints],
         };
 
-        MonthEvent Told(ChronicleLine line, IEnumerable<ChronicleLine> month) =>
+        MonthEvent? EventOf(int month)
+        {
+            var main = lines[month]
+                .Where(line => !IsArrival(line))
+                .MinBy(line => (Weigh(line), IsOtherVote: line.Act != followed?.Vote, IsRejected(line)));
+            string[] notes =
+            [
+                .. lines[month].Where(IsArrival).Select(line => line.Text),
+                captions.Dissent(trace, month),
+                captions.AfterCongress(month),
+                captions.ChangeInSeats(month),
+            ];
+            var more = Sentences(notes);
+            var told = main is null
+                ? null
+                : Told(main.WithReason.Length + more.Length > RoomOnAPhone && more.Length > 0 ? main.Text : main.WithReason, main, month);
+            if (more.Length == 0)
+                return told;
+            return new(Sentences(told?.Text ?? "", more), IsTurningPoint: true, IsReal: false, told?.Vote);
+        }
+
+        MonthEvent Told(string text, ChronicleLine line, int month) =>
             new(
-                line.WithReason + (Weigh(line) == Weight.Congress ? Brought(trace, line.Act!.Value) : "") + OtherFalls(line, month),
-                Weigh(line) <= Weight.Congress,
+                Sentences(text, Weigh(line) == Weight.Congress ? Brought(trace, line.Act!.Value) : "", OtherFalls(line, lines[month])),
+                Weigh(line) <= Weight.Expulsion,
                 IsReal(line),
                 line.Act is { Kind: TraceKind.Voted, Roll: { } roll } vote && BodyOf(vote.Organ) is >= 0 and var body
                     ? new(
@@ -61,6 +87,10 @@ internal sealed class MonthTeller(Machine machine, Func<Trace, Trace> rename, Na
                     : null
             );
     }
+
+    private static string Sentences(params string[] sentences) => string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
+
+    private bool IsArrival(ChronicleLine line) => line.Act is { } e && CareerWording.IsRealAppointment(Scenario, e);
 
     private static Ballots BallotsOf(Roll roll, int[] follows)
     {
@@ -85,8 +115,12 @@ internal sealed class MonthTeller(Machine machine, Func<Trace, Trace> rename, Na
     private string OtherFalls(ChronicleLine told, IEnumerable<ChronicleLine> month)
     {
         var falls = month.Where(line => line.Act is { Kind: TraceKind.Voted or TraceKind.Left } && Weigh(line) == Weight.Fall);
-        var others = falls.SelectMany(LeadersHit).Except(LeadersHit(told)).Select(Name).ToList();
-        return others.Count == 0 ? "" : $" {Writing.Capital(Writing.List(others))} {(others.Count == 1 ? "falls" : "fall")} too.";
+        return Sentences([.. falls.Where(line => LeadersHit(line).Except(LeadersHit(told)).Any()).Select(Brief)]);
+
+        string Brief(ChronicleLine fall) =>
+            fall.Act is { Kind: TraceKind.Voted } vote && LeadersHit(fall).Select(Name).ToList() is var names
+                ? Invariant($"Another vote, of {vote.Yes} to {vote.No}, brings down {Writing.List(names)}.")
+                : fall.Text;
     }
 
     private IEnumerable<PersonId> LeadersHit(ChronicleLine line) =>
@@ -98,7 +132,7 @@ internal sealed class MonthTeller(Machine machine, Func<Trace, Trace> rename, Na
     private string Brought(Trace trace, TraceEntry met) =>
         trace.Entries.FirstOrDefault(e => (e.Kind, e.Turn, e.Organ, e.Person) == (TraceKind.Sent, met.Turn, met.Organ, machine.Holder))
             is { Yes: > 0 } sent
-            ? Invariant($" Bosses loyal to {Name(machine.Holder)} brought {sent.Yes} of {Name(machine.Holder)}'s {sent.Yes + sent.No}.")
+            ? Invariant($"Loyal bosses brought {sent.Yes} of {Name(machine.Holder)}'s {sent.Yes + sent.No}.")
             : "";
 
     // A joint meeting is drawn where its first part sits.
@@ -112,7 +146,9 @@ internal sealed class MonthTeller(Machine machine, Func<Trace, Trace> rename, Na
             { Kind: TraceKind.Stood, Value: (int)Standing.Dead } e when HitsALeader(e) => Weight.Fall,
             _ when line.Event?.Happening is IStandingChange { IsDeath: true } gone && Scenario.Cast.Heads.Contains(gone.Person) =>
                 Weight.Fall,
+            { Kind: TraceKind.Voted } e when HighlightPicker.IsAboutDocument(e) => Weight.Document,
             { Kind: TraceKind.Met } e when machine.Bodies.Contains(e.Organ) => Weight.Congress,
+            { Kind: TraceKind.Voted, Move.Kind: MoveKind.Removal } e when line.ChangesStanding && HitsALeader(e) => Weight.Expulsion,
             { Kind: TraceKind.Voted, Move.Kind: MoveKind.Removal } e when HitsALeader(e) => Weight.Sanction,
             { } e when line.ChangesStanding && HitsALeader(e) => Weight.Sanction,
             _ when line.IsBreak => Weight.Break,
@@ -123,28 +159,6 @@ internal sealed class MonthTeller(Machine machine, Func<Trace, Trace> rename, Na
     private bool HitsALeader(TraceEntry e) => new[] { e.Person, e.Second, e.Third }.Any(Scenario.Cast.Heads.Contains);
 
     private bool IsAtTheTop(OrganId seats) => (Scenario.Charter[seats].PartOf ?? seats) == machine.Top || seats == machine.Office;
-
-    private string Ending(Trace trace, SeatRecorder seats)
-    {
-        var (last, top) = (seats.Months.Count - 1, machine.Bodies.Length - 1);
-        var sitting = seats.Spells.Where(spell => spell.Until == last && spell.Body == top).Select(spell => new PersonId(spell.Person));
-        var left = Scenario.Cast.Contenders.Intersect(sitting).Select(Name).ToList();
-        var body = Scenario.Charter[machine.Top].NameInText;
-        var who = left switch
-        {
-            [] => $"No contender is left in {body}.",
-            [var only] => $"{Writing.Capital(only)} is the only contender left in {body}.",
-            _ => $"{Writing.Capital(Writing.List(left))} still sit in {body}.",
-        };
-        if (Scenario.Question is not { } question || trace.Values.IsEmpty)
-            return who;
-        var end = trace.Values[^1].Turn;
-        var winners = trace
-            .Values.Where(v => v.Turn == end && v.Name == question.Headline && v.Value > 0)
-            .Select(v => Name(v.Subject))
-            .ToList();
-        return $"{(winners.Count == 0 ? "Nobody" : Writing.Capital(Writing.List(winners)))} {(winners.Count > 1 ? "win" : "wins")} this run. {who}";
-    }
 
     private string Name(PersonId person) => InText.Person(Scenario[person].Name);
 }

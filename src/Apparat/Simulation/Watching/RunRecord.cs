@@ -4,7 +4,7 @@ namespace Apparat;
 /// <remarks>A month, a body, a region and a leader are their places in the <see cref="Stage"/>. Nobody is -1.</remarks>
 /// <param name="Version">The name of the version that was run.</param>
 /// <param name="Run">The run's number.</param>
-/// <param name="Months">Each as it is on its last day.</param>
+/// <param name="Months">Each as it is on its last day. Only where a congress meets are the bosses those who lead its delegates, on the sides that they then have.</param>
 /// <param name="Seats">Who held each seat of the bodies that are not only counted.</param>
 /// <param name="Assemblies">The members of the counted bodies, whenever they change.</param>
 /// <param name="Ending">How the run ends.</param>
@@ -20,13 +20,23 @@ internal sealed record RunRecord(
     /// <summary>That of the whole run, which is the same on every machine.</summary>
     public required string Fingerprint { get; init; }
 
+    /// <summary>Null if the run has no vote that leads back to an appointment.</summary>
+    public FollowedVoter? Followed { get; init; }
+
     /// <summary>For each month, the fingerprint of all that has happened by its end.</summary>
     internal Fingerprint[] Fingerprints { get; init; } = [];
 }
 
+/// <summary>The person whose vote is followed back.</summary>
+/// <param name="Person">Who.</param>
+/// <param name="Appointed">The month of the appointment.</param>
+/// <param name="Voted">The month of the vote.</param>
+/// <param name="Motion">What they voted for: "to remove Ada".</param>
+internal sealed record FollowedVoter(int Person, int Appointed, int Voted, string Motion);
+
 /// <param name="Counts">For each body.</param>
 /// <param name="OfficeHolder">The person who holds the office.</param>
-/// <param name="HasPowers">Whether the office can still fill seats.</param>
+/// <param name="HasPowers">Whether the office still has the power that its arrow shows.</param>
 /// <param name="Fallen">The leaders who have lost their seat in the top body.</param>
 /// <param name="Event">What happened; null in a quiet month.</param>
 internal sealed record RunMonth(BodyCount[] Counts, int OfficeHolder, bool HasPowers, int[] Fallen, MonthEvent? Event);
@@ -36,8 +46,8 @@ internal sealed record RunMonth(BodyCount[] Counts, int OfficeHolder, bool HasPo
 /// <param name="ByOffice">Those whom the office put there.</param>
 internal sealed record BodyCount(int Members, int Supporters, int ByOffice);
 
-/// <param name="Text">One dated entry of the chronicle.</param>
-/// <param name="IsTurningPoint">Whether a congress meets or a leader falls.</param>
+/// <param name="Text">One dated entry of the chronicle, and what else the dots of the month need said.</param>
+/// <param name="IsTurningPoint">Whether the picture lingers on it, as when a congress meets or a leader falls.</param>
 /// <param name="IsReal">Whether it really happened, and the run takes it as given.</param>
 /// <param name="Vote">The vote that it tells, if a body of the picture took part.</param>
 internal sealed record MonthEvent(string Text, bool IsTurningPoint, bool IsReal, ShownVote? Vote = null);

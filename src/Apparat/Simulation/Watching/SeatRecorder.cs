@@ -1,9 +1,13 @@
+using Apparat.Vocabulary;
+
 namespace Apparat;
 
 /// <summary>Writes down, at the end of each month of a told run, who sits in the bodies of a machine and whom they follow.</summary>
+/// <remarks>In the month of a congress it takes the bosses as they led their delegates, so that the two agree.</remarks>
 internal sealed class SeatRecorder(Machine machine, Scenario world) : IRunObserver
 {
     private readonly (string Name, ClauseId Clause)[] _powers = [.. machine.PowersOverSeats];
+    private readonly string[] _powersOfTheArrow = [.. machine.PowersOfTheArrow];
     private readonly StageBodyKind[] _kinds = [.. machine.Bodies.Select(machine.KindOf)];
     private readonly ImmutableArray<PersonId> _leaders = world.Cast.Heads;
 
@@ -17,6 +21,9 @@ internal sealed class SeatRecorder(Machine machine, Scenario world) : IRunObserv
     private int[] _leaderOfHead = [];
     private readonly Dictionary<int, DelegateAssembly> _assembled = [];
     private readonly SortedSet<int> _hasSat = [];
+
+    // By branch: the delegations to a congress in the month that is not yet written down.
+    private Dictionary<int, BranchDelegation>? _atCongress;
     private int _entriesRead;
     private int _delegationsRead;
     private int _officeHolder;
@@ -28,6 +35,9 @@ internal sealed class SeatRecorder(Machine machine, Scenario world) : IRunObserv
     public List<DelegateAssembly> Assemblies { get; } = [];
 
     public List<Fingerprint> Fingerprints { get; } = [];
+
+    /// <summary>For each month with a congress: whom those of its bosses follow at the month's end who have changed sides since.</summary>
+    public Dictionary<int, List<int>> NewSides { get; } = [];
 
     /// <summary>For each vote, whom the voters followed at the end of its turn.</summary>
     public Dictionary<Roll, int[]> Followings { get; } = new(ReferenceEqualityComparer.Instance);
@@ -103,6 +113,7 @@ internal sealed class SeatRecorder(Machine machine, Scenario world) : IRunObserv
             if (machine.Bodies.IndexOf(congress.Key) is not (>= 0 and var body))
                 continue;
             var byBranch = congress.Reverse().DistinctBy(delegation => delegation.Branch).ToDictionary(delegation => delegation.Branch);
+            _atCongress = byBranch;
             Assemble(
                 new(body, month, [.. machine.Regions.Select(region => Block([.. region.Branches.Select(branch => byBranch[branch])]))])
             );
@@ -138,11 +149,26 @@ internal sealed class SeatRecorder(Machine machine, Scenario world) : IRunObserv
         [
             .. _kinds.Select((kind, body) => kind == StageBodyKind.Counted ? CountMembers(state, body) : CountSeats(state, body)),
         ];
-        int[] fallen = [.. _hasSat.Except(sitting).Where(leader => state.Population.Standing[_leaders[leader].Index] != Standing.Dead)];
-        var hasPowers = Array.Exists(_powers, power => IsInForce(power.Name, turn));
+        int[] fallen = [.. _hasSat.Except(sitting).Where(leader => !HasDied(state, _leaders[leader]))];
+        var hasPowers = Array.Exists(_powersOfTheArrow, power => IsInForce(power, turn));
+        if (_atCongress is not null)
+            NewSides[Months.Count] = [.. ChangedSides(state, _atCongress.Values)];
+        _atCongress = null;
         Months.Add(new(counts, state.Seats.HolderOf(machine.Office.Index), hasPowers, fallen, Event: null));
         Fingerprints.Add(state.Fingerprint);
     }
+
+    // The simulation counts an arrested person as dead, but they have fallen.
+    private bool HasDied(SimulationState state, PersonId person) =>
+        state.Population.Standing[person.Index] == Standing.Dead
+        && !world.Events.Any(e => e.Happening is IsArrested arrest && arrest.Person == person);
+
+    private IEnumerable<int> ChangedSides(SimulationState state, IEnumerable<BranchDelegation> delegations) =>
+        from sent in delegations
+        where !sent.Leader.IsNone
+        let follows = Follows(state, sent.Leader.Index)
+        where follows != _leaders.IndexOf(sent.Patron)
+        select follows;
 
     private int[] LeadersAtTheTop(SimulationState state) =>
         [.. Enumerable.Range(0, _leaders.Length).Where(leader => state.Seats.Sits(_leaders[leader].Index, machine.Top.Index))];
@@ -171,16 +197,20 @@ internal sealed class SeatRecorder(Machine machine, Scenario world) : IRunObserv
         HashSet<int>? seen = world.Charter[machine.Bodies[body]].Joins.IsEmpty ? null : [];
         var holders = state.Seats.Holder;
         var taken = state.Seats.Since;
+        var atCongress = _kinds[body] == StageBodyKind.Bosses ? _atCongress : null;
         for (var seat = 0; seat < seats.Length; seat++)
         {
-            var person = holders[seats[seat]];
+            var (person, follows) =
+                atCongress is not null && atCongress.TryGetValue(seat, out var sent)
+                    ? (sent.Leader.Index, _leaders.IndexOf(sent.Patron))
+                    : (holders[seats[seat]], Follows(state, holders[seats[seat]]));
             if (person < 0 || seen?.Add(person) == false)
             {
                 Close(running[seat]);
                 running[seat] = null;
                 continue;
             }
-            var (follows, now) = (Follows(state, person), running[seat]);
+            var now = running[seat];
             if (now is null || now.Spell.Person != person || now.Spell.Follows != follows || now.TakenIn != taken[seats[seat]])
             {
                 Close(now);

@@ -3,7 +3,7 @@ namespace Apparat.Site;
 /// <summary>Plays the pairs of the moving picture, in the words of the scenario's story.</summary>
 internal sealed class MachineWatcher(Machine machine, GameStoryFile story)
 {
-    /// <summary>How many runs stand as dots under each side.</summary>
+    /// <summary>How many runs are simulated for a side that has no saved ones.</summary>
     public const int CountedRuns = 100;
 
     private readonly MonthTeller _teller = new(machine, story.Rename, story.Alliances);
@@ -21,12 +21,12 @@ internal sealed class MachineWatcher(Machine machine, GameStoryFile story)
         var same = left.Fingerprints.Zip(right.Fingerprints).TakeWhile(month => month.First == month.Second).Count();
         // A chronicle looks ahead to see which alliances last, so it may word the same past in two ways.
         RunMonth[] months = [.. right.Months.Select((month, at) => at < same ? month with { Event = left.Months[at].Event } : month)];
-        return new(ShownChange.Of(versions), left, right with { Months = months }, same);
+        return new(ShownChange.Of(versions), left, right with { Months = months, Followed = null }, same);
     }
 
-    /// <summary>The holder's letter in each of the first runs.</summary>
+    /// <summary>The holder's letter in each run.</summary>
     public string FatesIn(RunOutcomes runs) =>
-        string.Concat(runs.Fates.Take(CountedRuns).Select(fates => fates[machine.Scenario.Cast.Contenders.IndexOf(machine.Holder)]));
+        string.Concat(runs.Fates.Select(fates => fates[machine.Scenario.Cast.Contenders.IndexOf(machine.Holder)]));
 
     /// <summary>Simulates some runs of a version.</summary>
     /// <exception cref="OperationCanceledException">It was cancelled.</exception>
@@ -45,13 +45,13 @@ internal sealed class MachineWatcher(Machine machine, GameStoryFile story)
     }
 
     /// <param name="first">The first pair.</param>
-    /// <param name="isPicked">Whether that was picked as close to the record.</param>
+    /// <param name="whyPicked">Why that was picked as close to the record; null if it was not.</param>
     /// <param name="real">What really happened.</param>
     /// <param name="counted">The runs of some versions, by their names.</param>
     public WatchView View(
         VersionPair first,
         int run,
-        bool isPicked,
+        string? whyPicked,
         RealEvent[] real,
         IEnumerable<KeyValuePair<string, RunOutcomes>> counted
     )
@@ -75,9 +75,11 @@ internal sealed class MachineWatcher(Machine machine, GameStoryFile story)
             real,
             Opening(stage),
             string.Join(' ', basis.Where(sentence => sentence.Length > 0)),
-            isPicked,
+            scenario is { Record.Tenures.IsEmpty: true, Question.Scope: var scope } ? string.Join(' ', scope) : "",
+            whyPicked is null ? "" : $"The unchanged run was picked {whyPicked}",
             Pair(first, run),
-            runs.ToDictionary(version => version.Key, version => FatesIn(version.Value))
+            runs.Where(version => version.Value.Fates.Length > 0)
+                .ToDictionary(version => version.Key, version => RunTally.Of(version.Value.BarOf("", scenario, machine.Holder)))
         );
     }
 

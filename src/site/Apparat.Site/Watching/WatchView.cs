@@ -6,19 +6,33 @@ namespace Apparat.Site;
 /// <param name="Real">What really happened.</param>
 /// <param name="Opening">The sentence of the first month.</param>
 /// <param name="Basis">Where the runs start, and what winning means.</param>
-/// <param name="IsPicked">Whether the pair's run was picked as close to the record.</param>
+/// <param name="Scope">What the author says of a scenario without a record, such as that it is invented.</param>
+/// <param name="Picked">Why the pair's run was picked as close to the record; empty if it was not.</param>
 /// <param name="Pair">The first pair.</param>
-/// <param name="Fates">By version: a letter for each of its first runs. The holder wins (W), still has a seat (S) or is out (O).</param>
+/// <param name="Fates">By version: how all its runs end for the holder.</param>
 internal sealed record WatchView(
     Stage Stage,
     string[] Faces,
     RealEvent[] Real,
     string Opening,
     string Basis,
-    bool IsPicked,
+    string Scope,
+    string Picked,
     RunPair Pair,
-    Dictionary<string, string> Fates
+    Dictionary<string, RunTally> Fates
 );
+
+/// <summary>In how many runs the holder wins, still has a seat or is out. The shares are worded as beside the answer's bars.</summary>
+internal sealed record RunTally(int Runs, int Wins, int Losses, string Won, string Seated, string Lost)
+{
+    public static RunTally Of(OutcomeBar bar)
+    {
+        var (runs, wins, losses) = (bar.Wins.OutOf, bar.Wins.Count, bar.Losses?.Count ?? 0);
+        return new(runs, wins, losses, Percent(wins), Percent(runs - wins - losses), Percent(losses));
+
+        string Percent(int count) => CardResultsWording.Percent(new Frequency(count, runs).Share);
+    }
+}
 
 /// <summary>A change as the picture names it.</summary>
 /// <param name="Title">In a few words.</param>
@@ -55,4 +69,8 @@ internal sealed record ShownChange(
 /// <param name="Left">Null if the change cannot be played, or if the page has this run already.</param>
 /// <param name="Right">Null if the change cannot be played.</param>
 /// <param name="SameMonths">How many months at the start are the same in both.</param>
-internal sealed record RunPair(ShownChange Change, RunRecord? Left = null, RunRecord? Right = null, int SameMonths = 0);
+internal sealed record RunPair(ShownChange Change, RunRecord? Left = null, RunRecord? Right = null, int SameMonths = 0)
+{
+    /// <summary>Of a pair from an earlier version, which may number its people otherwise: their names.</summary>
+    public string[]? People { get; init; }
+}

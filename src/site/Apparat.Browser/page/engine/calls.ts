@@ -211,6 +211,7 @@ export interface PairCall {
   hasLeft?: string;
   seed: number;
   choice: ChangeChoice;
+  isEarlier: boolean;
   scenario: string;
   files?: Record<string, string>;
 }
@@ -220,6 +221,7 @@ export interface FatesCall {
   runs: number;
   seed: number;
   choice: ChangeChoice;
+  isEarlier: boolean;
   scenario: string;
   files?: Record<string, string>;
 }
@@ -356,6 +358,7 @@ export interface RunPair {
   left?: RunRecord;
   right?: RunRecord;
   sameMonths: number;
+  people?: string[];
 }
 
 export interface RecordAnswer {
@@ -853,6 +856,7 @@ export interface RunRecord {
   assemblies: DelegateAssembly[];
   ending: string;
   fingerprint: string;
+  followed?: FollowedVoter;
 }
 
 export interface FactGroup {
@@ -1247,9 +1251,10 @@ export interface WatchView {
   real: RealEvent[];
   opening: string;
   basis: string;
-  isPicked: boolean;
+  scope: string;
+  picked: string;
   pair: RunPair;
-  fates: Record<string, string>;
+  fates: Record<string, RunTally>;
 }
 
 export interface DatedOffer {
@@ -1306,6 +1311,13 @@ export interface DelegateAssembly {
   body: number;
   from: number;
   blocks: DelegateBlock[];
+}
+
+export interface FollowedVoter {
+  person: number;
+  appointed: number;
+  voted: number;
+  motion: string;
 }
 
 export interface EssaySentence {
@@ -1683,6 +1695,15 @@ export interface RealEvent {
   text: string;
   tally?: string;
   body?: number;
+}
+
+export interface RunTally {
+  runs: number;
+  wins: number;
+  losses: number;
+  won: string;
+  seated: string;
+  lost: string;
 }
 
 export interface ChangeView {

@@ -7,18 +7,14 @@ const atMostOne = (bits: number) => (bits & (bits - 1)) === 0;
 /** A setting of the cards has one bit for each. */
 export const allCards = (view: ExplanationView) => (1 << view.cards.length) - 1;
 
-/** A switch for each possible cause, and the evidence on those that are singled out. */
-export function Cards({ view, off }: { view: ExplanationView; off: number }) {
+/** A switch for each possible cause. They stand right below the picture that they change. */
+export function CardSwitches({ view, off }: { view: ExplanationView; off: number }) {
   const on = allCards(view) ^ off;
-  const told = view.cards.filter((_, i) => (atMostOne(on) ? on : off) & (1 << i));
   const set = (nowOff: number) => choose({ cardsOff: nowOff });
   return (
-    <>
-      <h3 id="part-cards" class="menu">
-        Or mix the causes
-      </h3>
+    <div class="mix">
       <p class="hint">
-        Switch one off: was it needed? Or{" "}
+        <b>Mix the causes.</b> Switch one off: was it needed? Or{" "}
         <button class="link" onClick={() => set(allCards(view))}>
           switch all off
         </button>{" "}
@@ -31,6 +27,16 @@ export function Cards({ view, off }: { view: ExplanationView; off: number }) {
           </button>
         ))}
       </div>
+    </div>
+  );
+}
+
+/** The evidence on the causes that are singled out. */
+export function Cards({ view, off }: { view: ExplanationView; off: number }) {
+  const on = allCards(view) ^ off;
+  const told = view.cards.filter((_, i) => (atMostOne(on) ? on : off) & (1 << i));
+  return (
+    <>
       {told.map((card) => (
         <section key={card.name} class="cause">
           <h3>{card.name}</h3>

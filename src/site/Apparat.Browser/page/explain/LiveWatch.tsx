@@ -1,14 +1,14 @@
-import { useEffect, useRef, useState } from "preact/hooks";
+import type { ComponentChildren } from "preact";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ChangeChoice, ChangeView, ShownChange } from "../engine/calls";
 import { address, amendAddress, linkTo, useAddress } from "../shell/address";
+import { countedRuns } from "../watch/ManyRuns";
 import { leaderName } from "../watch/seats";
-import { winsIn } from "../watch/Side";
 import { usePlayer } from "../watch/usePlayer";
-import { countedRuns } from "../watch/Side";
 import { Watch } from "../watch/Watch";
-import { choiceIn, choose, firstLuck, isChosen, keyOf, luckIn, monthIn } from "./choice";
+import { choiceIn, choose, earlier, firstRun, isChosen, isEarlier, keyOf, monthIn, runIn, runPart, show } from "./choice";
 import { explanation, scenario } from "./explanation";
-import { usePair, warmUp } from "./usePair";
+import { pairKey, usePair, warmUp } from "./usePair";
 
 const { view, offers, saved, firstFreeMonth } = explanation.watch;
 const { months } = view.stage;
@@ -16,18 +16,19 @@ const { months } = view.stage;
 // Browsers limit how often a page may change its address.
 const restBeforeAddress = 300;
 
-/** The moving picture with an engine behind it: history can be changed from any month. */
-export function LiveWatch() {
+/** The moving picture with an engine behind it: history can be changed from any month. Its children stand right below it. */
+export function LiveWatch({ children }: { children?: ComponentChildren }) {
   const at = useAddress();
-  const [choice, luck] = [choiceIn(at), luckIn(at)];
-  const { change, left, right, fates, finding, problem, retry } = usePair(choice, luck);
+  const [choice, run] = [choiceIn(at), runIn(at)];
+  const { change, left, right, people, tallies, finding, problem, retry } = usePair(choice, run, isEarlier(at));
+  const shownView = useMemo(() => (people ? { ...view, stage: { ...view.stage, people } } : view), [people]);
   const player = usePlayer(
     months.length,
     [left, right].filter((run) => !!run),
     monthIn(at.month) ?? choice.from,
   );
   const [shownSide, onFlip] = useState(isChosen(at) ? 1 : 0);
-  const key = `${luck} ${keyOf(choice)}`;
+  const key = pairKey(choice, run, isEarlier(at));
   const seen = useRef({ key, isToPlay: false, month: at.month }).current;
 
   // A new pair waits in the month of the address, and plays once it has come.
@@ -47,7 +48,7 @@ export function LiveWatch() {
     const timer = setTimeout(() => {
       if (address().page !== at.page || address().part !== at.part) return;
       seen.month = months[player.month]!.id;
-      amendAddress({ month: seen.month });
+      amendAddress({ ...runPart(address()), month: seen.month });
     }, restBeforeAddress);
     return () => clearTimeout(timer);
   }, [player.month, player.isPlaying]);
@@ -75,23 +76,32 @@ export function LiveWatch() {
   );
   return (
     <Watch
-      {...{ view, player, left, right, fates, shownSide, onFlip, waiting }}
+      {...{ player, left, right, tallies, shownSide, onFlip, waiting }}
+      view={shownView}
       change={shown}
       from={choice.from}
-      isPicked={view.isPicked && luck === firstLuck}
+      origin={run === firstRun && !isEarlier(at) ? view.picked : <OtherRun run={run} from={choice.from} />}
     >
-      <Offers
-        choice={choice}
-        month={Math.min(months.length - 2, Math.max(firstFreeMonth, player.month))}
-        luck={luck}
-        onOpen={player.pause}
-      />
-      {isChosen(at) && change?.after && <Effect change={change} finding={finding} luck={luck} />}
+      {children}
+      <Offers choice={choice} month={Math.min(months.length - 2, Math.max(firstFreeMonth, player.month))} run={run} onOpen={player.pause} />
+      {isChosen(at) && change?.after && <Effect change={change} finding={finding} run={run} />}
     </Watch>
   );
 }
 
-function Offers({ choice, month, luck, onOpen }: { choice: ChangeChoice; month: number; luck: number; onOpen(): void }) {
+/** Says which run this is, and leads back to the first. */
+const OtherRun = ({ run, from }: { run: number; from?: number }) => (
+  <>
+    {isEarlier(address())
+      ? "This link is from an earlier version of Apparat, and plays the simulation as it was then."
+      : `This is run ${run}, which was not picked.`}
+    <button onClick={() => show({ run: String(firstRun), luck: "", month: months[from ?? 0]?.id })}>
+      {isEarlier(address()) ? "Show today’s run" : "Back to the picked run"}
+    </button>
+  </>
+);
+
+function Offers({ choice, month, run, onOpen }: { choice: ChangeChoice; month: number; run: number; onOpen(): void }) {
   const [main, rules] = [offers.filter(({ id, label }) => id !== label), offers.filter(({ id, label }) => id === label)];
   const dated = saved.filter((one) => one.choice.offer);
   const isShown = (other: ChangeChoice) => keyOf(other) === keyOf(choice);
@@ -119,7 +129,7 @@ function Offers({ choice, month, luck, onOpen }: { choice: ChangeChoice; month: 
             <option key={id}>{id}</option>
           ))}
         </select>
-        <button onClick={() => amendAddress({ luck: String(luck + 1), month: months[choice.from ?? 0]?.id })}>Other luck</button>
+        <button onClick={() => show({ ...runPart(address(), run + 1), month: months[choice.from ?? 0]?.id })}>Other luck</button>
       </div>
       {dated.length > 1 && (
         <div class="offers" role="group" aria-label="When the rivals unite">
@@ -128,8 +138,7 @@ function Offers({ choice, month, luck, onOpen }: { choice: ChangeChoice; month: 
             <button key={one.choice.from} aria-pressed={isShown(one.choice)} onClick={() => choose(one.choice)}>
               {months[one.choice.from!]!.name}
               <small>
-                {leaderName(view.stage, view.stage.holder)} wins {winsIn(view.fates[one.change.after!]!)} of{" "}
-                {view.fates[one.change.after!]!.length}
+                {leaderName(view.stage, view.stage.holder)} wins {view.fates[one.change.after!]!.won}
               </small>
             </button>
           ))}
@@ -161,13 +170,10 @@ function Offers({ choice, month, luck, onOpen }: { choice: ChangeChoice; month: 
 }
 
 /** What the saved runs say of a change, beyond the dots. */
-const Effect = ({ change, finding, luck }: { change: ShownChange; finding?: ChangeView; luck: number }) => (
+const Effect = ({ change, finding, run }: { change: ShownChange; finding?: ChangeView; run: number }) => (
   <div class="effect">
     {finding && <h2>{finding.headline}</h2>}
-    <p>
-      {change.says}
-      {finding && finding.runs > countedRuns && ` These percentages are from ${finding.runs} runs. The dots show the first ${countedRuns}.`}
-    </p>
+    <p>{change.says}</p>
     {finding && <p>{finding.story.join(" ")}</p>}
     <details>
       <summary>How sure is this?{finding && ` (${finding.runs} runs)`}</summary>
@@ -176,10 +182,13 @@ const Effect = ({ change, finding, luck }: { change: ShownChange; finding?: Chan
           {finding.exactly} {finding.basis} To repeat it: <code>{finding.command}</code>
         </p>
       ) : (
-        <p>Your own device counts these runs. With so few, a small difference between the sides may be chance.</p>
+        !isEarlier(address()) && (
+          <p>Your own device counts {countedRuns} runs. With so few, a small difference between the sides may be chance.</p>
+        )
       )}
       <p>
-        To read the changed run: <code class="telling">{`apparat tell ${scenario} --run ${luck} --with "${change.words}"`}</code>
+        To read the changed run:{" "}
+        <code class="telling">{`apparat tell ${isEarlier(address()) ? earlier.scenario : scenario} --run ${run} --with "${change.words}"`}</code>
       </p>
     </details>
   </div>

@@ -1,7 +1,7 @@
 import type { ExplanationView } from "../engine/calls";
 import { useAddress } from "../shell/address";
 import { useDraft } from "../shell/draft";
-import { Cards } from "./Cards";
+import { Cards, CardSwitches } from "./Cards";
 import { choiceIn, choose } from "./choice";
 import { LiveWatch, Questions } from "./LiveWatch";
 
@@ -18,8 +18,11 @@ export function WhatIf({ view }: { view: ExplanationView }) {
   return (
     <>
       <div id="part-watch">
-        <LiveWatch />
+        <LiveWatch>
+          <CardSwitches view={view} off={cardsOff} />
+        </LiveWatch>
       </div>
+      <Cards view={view} off={cardsOff} />
       <div class="halves">
         <div>
           <h2>Change one thing, and replay</h2>
@@ -45,7 +48,6 @@ export function WhatIf({ view }: { view: ExplanationView }) {
             </label>
             <button class="primary">Replay</button>
           </form>
-          <Cards view={view} off={cardsOff} />
         </div>
       </div>
     </>

@@ -7,9 +7,10 @@ export interface Address {
   part?: string;
   off?: string;
   if?: string;
-  /** A change of the moving picture, and the month in which it begins. With `luck` and `month`: see explain/choice.ts. */
+  /** A change of the moving picture, and the month in which it begins. With `run` and `month`: see explain/choice.ts. */
   change?: string;
   from?: string;
+  run?: string;
   /** The step of the story. */
   step?: string;
   month?: string;
@@ -52,6 +53,13 @@ export const linkTo = (to: Address) => `#${new URLSearchParams(Object.entries(to
 /** Changes a part of the address, without a new step for the Back button. */
 export function amendAddress(part: Address) {
   history.replaceState(null, "", linkTo({ ...address(), ...part }));
+  dispatchEvent(new Event("hashchange"));
+}
+
+/** The same as a step that the Back button undoes. */
+export function stepToAddress(part: Address) {
+  const link = linkTo({ ...address(), ...part });
+  if (link !== location.hash) history.pushState(null, "", link);
   dispatchEvent(new Event("hashchange"));
 }
 

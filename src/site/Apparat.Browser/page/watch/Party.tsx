@@ -3,7 +3,7 @@ import type { RunRecord, ShownVote, WatchView } from "../engine/calls";
 import { Delegates, membersPerDot, roomsOf } from "./Delegates";
 import { dotsOf, type Dot } from "./dots";
 import { linkHeight, type Layout } from "./layout";
-import { assemblyIn, campOf, leaderName, leaderOf } from "./seats";
+import { assemblyIn, campOf, isFollowed, isPast, leaderName, leaderOf } from "./seats";
 import { countsInWords, type Picked } from "./words";
 
 interface Props {
@@ -61,9 +61,16 @@ export function Party(props: Props) {
           {kind === "Counted" && <Delegates {...{ stage, layout, runs, run, body, month }} vote={voteIn(body)} />}
           {dots
             .filter((dot) => dot.body === body)
-            .sort((a, b) => a.person - b.person)
+            .sort((a, b) => Number(a.person === run.followed?.person) - Number(b.person === run.followed?.person) || a.person - b.person)
             .map((dot) => (
-              <Seat key={dot.person} view={view} dot={dot} isSent={sentWithin(1, dot)} isPicked={isPicked(dot)} />
+              <Seat
+                key={dot.person}
+                view={view}
+                dot={dot}
+                isSent={sentWithin(1, dot)}
+                isPicked={isPicked(dot)}
+                isMarked={isFollowed(run, dot.person, month)}
+              />
             ))}
         </g>
       ))}
@@ -79,7 +86,19 @@ export function Party(props: Props) {
   );
 }
 
-function Seat({ view, dot, isSent, isPicked }: { view: WatchView; dot: Dot; isSent: boolean; isPicked: boolean }) {
+function Seat({
+  view,
+  dot,
+  isSent,
+  isPicked,
+  isMarked,
+}: {
+  view: WatchView;
+  dot: Dot;
+  isSent: boolean;
+  isPicked: boolean;
+  isMarked: boolean;
+}) {
   const { size, x, y } = dot;
   // The journey from the office lasts longer than a month does.
   const [wasSent] = useState(isSent);
@@ -99,6 +118,7 @@ function Seat({ view, dot, isSent, isPicked }: { view: WatchView; dot: Dot; isSe
       {dot.seat?.byOffice && leader < 0 && <circle class="stamp" r={size / 5} />}
       {dot.label && <Name {...dot.label} text={view.stage.people[dot.person] ?? "official"} isBold={leader >= 0} />}
       {isSent && <circle class="halo" r={size / 2 + 2.5} />}
+      {isMarked && <circle class="followed" r={size / 2 + 2} />}
       {isPicked && <circle class="picked" r={size / 2 + 3} />}
     </g>
   );
@@ -135,41 +155,52 @@ function Heading({ view: { stage, real }, layout, run, month, body, vote }: Prop
   const tally = real.find((event) => event.month === month && event.body === body)?.tally;
   const holder = leaderName(stage, stage.holder);
   const perDot = kind === "Counted" ? membersPerDot(band.most) : 1;
-  const isRoomy = band.width > 320 + 7.5 * (name + holder).length;
-  const showsAppointed = kind === "Bosses" && !!officeDoes;
+  const isAtCongress =
+    kind === "Bosses" && stage.bodies.some((other, at) => other.kind === "Counted" && assemblyIn(run, at, month)?.from === month);
 
-  function figureInWords() {
-    if (vote) return [`${vote.yes} to ${vote.no}`, ""];
-    if (members === 0) return ["", next ? `meets in ${stage.months[next.from]!.name}` : ""];
-    if (showsAppointed && !isRoomy) return [byOffice, ` of ${members} appointed`];
-    return [supporters, ` of ${members} follow ${holder}${showsAppointed ? `; ${byOffice} were appointed` : ""}`];
+  // Each list runs from the fullest wording to the shortest.
+  function titles() {
+    if (vote) return vote.meeting === name ? [`${name} votes`, name] : [`${name} and others vote`, `${name} and others`, `${name} +`, name];
+    if (isAtCongress) return [`${name} at the congress`, name];
+    return isPast(stage, run, body, month) ? [`${name} of ${stage.months[met!.from]!.id.slice(0, 4)}`, name] : [name];
   }
 
-  const [figure, rest] = figureInWords();
-  const isTallyAbove = band.width < 470;
-  const linkY = band.headingY - 15;
+  function figures(): [string, string][] {
+    if (vote) return [[`${vote.yes} to ${vote.no}`, ""]];
+    if (members === 0)
+      return next
+        ? [
+            ["", `meets in ${stage.months[next.from]!.name}`],
+            ["", "has not met"],
+          ]
+        : [["", ""]];
+    const follow = ` of ${members} ${isPast(stage, run, body, month) ? "followed" : "follow"} ${holder}`;
+    const appointed = kind === "Bosses" && officeDoes ? [`${follow}; ${byOffice} were appointed`] : [];
+    return [...appointed, follow, ` of ${members} for ${holder}`, ` of ${members}`].map((rest) => [`${supporters}`, rest]);
+  }
+
+  const link = kind === "Bosses" && doesToNext ? [` ▲ ${doesToNext}`, " ▲ pick them", " ▲"] : [""];
+  const unit = perDot > 1 ? ` (a dot is ${perDot})` : "";
+  const letter = layout.isNarrow ? 6.2 : 6.8;
+  const wordings = figures().flatMap(([figure, rest]) =>
+    titles().flatMap((title) => link.map((note) => ({ figure, rest, title, note: note + unit }))),
+  );
+  const room = band.width - (tally && band.tallyY === band.headingY ? 140 : 0);
+  const widthOf = ({ figure, rest, title, note }: (typeof wordings)[number]) =>
+    letter * (1.15 * title.length + 0.9 * note.length + 1.55 * figure.length + rest.length + 1);
+  const { figure, rest, title, note } = wordings.find((one) => widthOf(one) <= room) ?? wordings.at(-1)!;
   return (
     <>
       <text class="body-name" x={band.x} y={band.headingY}>
-        {name}
-        {!vote &&
-          !layout.isNarrow &&
-          met &&
-          met.from < month &&
-          stage.regions.length > 0 &&
-          ` of ${stage.months[met.from]!.id.slice(0, 4)}`}
-        {vote && (vote.meeting === name ? " votes" : layout.isNarrow ? " and others" : " and others vote")}
-        {kind === "Bosses" && doesToNext && (
-          <tspan class="link-word"> ▲ {!layout.isNarrow ? doesToNext : name.length < 15 && "pick them"}</tspan>
-        )}
-        {perDot > 1 && <tspan class="link-word"> (a dot is {perDot})</tspan>}
+        {title}
+        {note && <tspan class="link-word">{note}</tspan>}
       </text>
       <text class={`figure ${vote ? "of-vote" : campOf(stage, stage.holder)}`} x={right} y={band.headingY}>
         <tspan>{figure}</tspan>
         {rest}
       </text>
-      {kind !== "Bosses" && doesToNext && !(tally && isTallyAbove) && (
-        <text class="link-word centred" x={middle} y={linkY}>
+      {kind !== "Bosses" && doesToNext && (
+        <text class="link-word centred" x={middle} y={band.headingY - 15}>
           ▲ {doesToNext}
         </text>
       )}
@@ -180,7 +211,7 @@ function Heading({ view: { stage, real }, layout, run, month, body, vote }: Prop
         </g>
       )}
       {tally && (
-        <g class="real-tally" transform={`translate(${middle} ${isTallyAbove ? linkY : band.headingY})`}>
+        <g class="real-tally" transform={`translate(${band.tallyY === band.headingY ? middle : right - 67} ${band.tallyY})`}>
           <rect x={-67} y={-11} width={134} height={15} rx={7} />
           <text>Real vote: {tally}</text>
         </g>
@@ -224,6 +255,7 @@ function Office({ view, layout, run, month }: Props) {
   const does = stage.bodies[layout.filled]!.officeDoes;
   return (
     <g class="office">
+      {low === high && <rect class="frame" x={end} y={low.y - 1} width={low.width + 5} height={low.height + 2} rx={6} />}
       {high && (
         <>
           <path class="arrow" d={`M${end} ${from}H${x + 10}q-10 0 -10 10V${y - size / 2 - 3}m-4 -5l4 5l4 -5`} />
@@ -243,8 +275,13 @@ function Office({ view, layout, run, month }: Props) {
         <g class={hasPowers ? `power ${campOf(stage, leader)}` : "power lost"}>
           <path class="arrow" d={`M${x} ${Math.min(below, to - 10)}V${to - 10}q0 10 10 10H${end}${hasPowers ? "m-6 -5l6 5l-6 5" : ""}`} />
           <text x={x} y={to + 17}>
-            {hasPowers ? does : "no power"}
+            {hasPowers ? does : "cannot"}
           </text>
+          {!hasPowers && (
+            <text x={x} y={to + 28}>
+              {does.slice(0, -1)}
+            </text>
+          )}
         </g>
       )}
     </g>

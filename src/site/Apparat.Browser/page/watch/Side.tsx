@@ -1,12 +1,11 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import type { RunRecord, ShownVote, Stage, WatchView } from "../engine/calls";
+import type { RunRecord, RunTally, ShownVote, Stage, WatchView } from "../engine/calls";
 import type { Layout } from "./layout";
+import { ManyRuns } from "./ManyRuns";
 import { Party } from "./Party";
-import { campOf, leaderName } from "./seats";
-import { appointmentsInWords, choicesIn, listOf, pickedInWords, type Picked } from "./words";
-
-export const countedRuns = 100;
+import { isFollowed, leaderName } from "./seats";
+import { appointmentsInWords, choicesIn, listOf, nameOf, pickedInWords, type Picked } from "./words";
 
 const longSentence = 180;
 
@@ -48,8 +47,6 @@ export interface Begun {
   month: number;
 }
 
-export const winsIn = (fates: string) => fates.replace(/[^W]/g, "").length;
-
 interface Props {
   view: WatchView;
   layout?: Layout;
@@ -61,14 +58,14 @@ interface Props {
   isShown: boolean;
   title: ComponentChildren;
   change?: Begun;
-  fates?: string;
+  tally?: RunTally;
   /** What stands in place of a missing run. */
   children?: ComponentChildren;
   onPick(): void;
 }
 
 /** One of the two parties, with its sentence above and its many other runs below. */
-export function Side({ view, layout, runs, run, month, isPlaying, isShown, title, change, fates, children, onPick }: Props) {
+export function Side({ view, layout, runs, run, month, isPlaying, isShown, title, change, tally, children, onPick }: Props) {
   const [picked, setPicked] = useState<Picked>();
   const { stage } = view;
   const told = run && sentenceOf(view, run, month, isPlaying, change);
@@ -95,7 +92,7 @@ export function Side({ view, layout, runs, run, month, isPlaying, isShown, title
         {run && layout ? <Party {...{ view, layout, runs, run, month, picked }} vote={told!.vote} onPick={pick} /> : children}
       </div>
       <div class="below-party">
-        <span>{fallenInWords(stage, fallen, layout?.isNarrow)}</span>
+        <span>{layout && fallenInWords(stage, fallen, layout)}</span>
         <button
           class="plain"
           aria-expanded={!!picked}
@@ -106,21 +103,27 @@ export function Side({ view, layout, runs, run, month, isPlaying, isShown, title
         </button>
       </div>
       {picked && run && <WhoIsIt {...{ stage, run, month, picked }} onPick={setPicked} />}
-      {fates !== undefined && <ManyRuns stage={stage} fates={fates} />}
+      {tally && <ManyRuns stage={stage} tally={tally} />}
     </div>
   );
 }
 
 /** The leaders who have lost their top seats. They are counted where their names do not fit on one line. */
-function fallenInWords(stage: Stage, names: string[], isNarrow?: boolean) {
+function fallenInWords(stage: Stage, names: string[], { width, isNarrow }: Layout) {
   if (names.length === 0) return "";
-  const [top, list] = [stage.bodies.at(-1)!.name, listOf(names)];
-  if (names.length > 1 && list.length > (isNarrow ? 30 : 55)) return `${names.length} leaders are out of the ${top}`;
-  return list.length > (isNarrow ? 0 : 35) ? `Out: ${list}` : `Out of the ${top}: ${list}`;
+  const [top, list, letters] = [stage.bodies.at(-1)!.name, listOf(names), (width - (isNarrow ? 85 : 150)) / 6.6];
+  const wordings = [`Out of the ${top}: ${list}`, `Out: ${list}`, `${names.length} leaders are out of the ${top}`];
+  return (
+    wordings.slice(0, names.length > 1 ? 3 : 2).find((words) => words.length <= letters) ??
+    `Out: ${names.length > 1 ? `${names.length} leaders` : list}`
+  );
 }
 
-const firstChoice = (stage: Stage, run: RunRecord, month: number) =>
-  stage.bodies.flatMap((_, body) => choicesIn(stage, run, stage.bodies.length - 1 - body, month))[0]?.[0];
+/** The person whose vote is followed back, or else the first at the top. */
+function firstChoice(stage: Stage, run: RunRecord, month: number) {
+  const choices = stage.bodies.flatMap((_, body) => choicesIn(stage, run, stage.bodies.length - 1 - body, month).map(([one]) => one));
+  return choices.findLast(({ person }) => isFollowed(run, person, month)) ?? choices[0];
+}
 
 /** Its list lets a keyboard reach every dot. */
 function WhoIsIt(props: { stage: Stage; run: RunRecord; month: number; picked: Picked; onPick(picked?: Picked): void }) {
@@ -131,7 +134,9 @@ function WhoIsIt(props: { stage: Stage; run: RunRecord; month: number; picked: P
   return (
     <div class="who-is-it" onKeyDown={({ key }) => key === "Escape" && onPick()}>
       <select aria-label="Seat" value={value} onChange={({ currentTarget }) => onPick(JSON.parse(currentTarget.value))}>
-        {!isListed && <option value={value}>{stage.people[picked.person ?? -1] ?? "An invented official"}</option>}
+        {!isListed && (
+          <option value={value}>{picked.person === undefined ? stage.bodies[picked.body]!.name : nameOf(stage, picked.person)}</option>
+        )}
         {bodies.map(({ name, choices }) => (
           <optgroup key={name} label={name}>
             {choices.map(([choice, label]) => (
@@ -146,37 +151,6 @@ function WhoIsIt(props: { stage: Stage; run: RunRecord; month: number; picked: P
         ×
       </button>
       <p role="status">{pickedInWords(stage, run, month, picked)}</p>
-    </div>
-  );
-}
-
-function ManyRuns({ stage, fates }: { stage: Stage; fates: string }) {
-  const sorted = [..."WSO"].flatMap((fate) => [...fates].filter((one) => one === fate));
-  const out = sorted.filter((fate) => fate === "O").length;
-  return (
-    <div class={`many-runs ${campOf(stage, stage.holder)}`}>
-      <p>
-        {fates ? (
-          <>
-            <b>
-              {leaderName(stage, stage.holder)} wins {winsIn(fates)} of {fates.length} runs
-            </b>
-            <small>
-              <i data-fate="S" /> keeps a seat in {sorted.length - winsIn(fates) - out} <i data-fate="O" /> is out in {out}
-            </small>
-          </>
-        ) : (
-          <>
-            <b>Counting {countedRuns} runs…</b>
-            <small>with other luck each time</small>
-          </>
-        )}
-      </p>
-      <span aria-hidden="true">
-        {Array.from({ length: countedRuns }, (_, at) => (
-          <i key={at} data-fate={sorted[at]} />
-        ))}
-      </span>
     </div>
   );
 }

@@ -1,11 +1,12 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { RunRecord, ShownChange, WatchView } from "../engine/calls";
+import type { RunRecord, RunTally, ShownChange, WatchView } from "../engine/calls";
 import { layOut } from "./layout";
+import { winsInWords } from "./ManyRuns";
 import { campOf, leaderName } from "./seats";
-import { sentenceOf, Side, winsIn } from "./Side";
+import { sentenceOf, Side } from "./Side";
 import type { Player } from "./usePlayer";
-import { countsInWords } from "./words";
+import { countsInWords, nameOf } from "./words";
 
 interface Props {
   view: WatchView;
@@ -15,10 +16,10 @@ interface Props {
   from?: number;
   left?: RunRecord;
   right?: RunRecord;
-  /** The letters of the runs that are counted, for each side. */
-  fates: (string | undefined)[];
-  /** Whether the two runs are those that were picked as close to the record. */
-  isPicked: boolean;
+  /** How the many runs of each side end. */
+  tallies: (RunTally | undefined)[];
+  /** Why it is this pair, if it is no ordinary one. */
+  origin?: ComponentChildren;
   /** A narrow screen shows one side at a time. */
   shownSide: number;
   onFlip(side: number): void;
@@ -29,12 +30,12 @@ interface Props {
 }
 
 /** Two parties side by side, with the same luck. It only draws their records. */
-export function Watch({ view, player, change, from, left, right, fates, isPicked, shownSide, onFlip, waiting, children }: Props) {
+export function Watch({ view, player, change, from, left, right, tallies, origin, shownSide, onFlip, waiting, children }: Props) {
   const { stage } = view;
   const { month, isPlaying } = player;
   const [frame, room] = useRoom();
   const runs = useMemo(() => [left, right].filter((run) => !!run), [left, right]);
-  const layout = useMemo(() => room && layOut(stage, runs, room.width, room.height), [stage, runs, room?.width, room?.height]);
+  const layout = useMemo(() => room && layOut(view, runs, room.width, room.height), [view, runs, room?.width, room?.height]);
   const sides = [
     { run: left, name: change.unchangedTitle },
     { run: right, name: change.title, begun: { says: change.says, month: from ?? 0 } },
@@ -67,11 +68,7 @@ export function Watch({ view, player, change, from, left, right, fates, isPicked
         {[change.unchangedTitle, change.shortTitle].map((name, side) => (
           <button key={side} aria-pressed={side === shownSide} onClick={() => onFlip(side)}>
             {name}
-            {fates[side] && (
-              <small>
-                wins {winsIn(fates[side])} of {fates[side].length} runs
-              </small>
-            )}
+            {!!tallies[side]?.runs && <small>{winsInWords(tallies[side])}</small>}
           </button>
         ))}
       </div>
@@ -88,18 +85,19 @@ export function Watch({ view, player, change, from, left, right, fates, isPicked
               </>
             }
             change={begun}
-            fates={fates[side]}
+            tally={tallies[side]}
             onPick={player.pause}
           >
             {waiting}
           </Side>
         ))}
       </div>
-      <Key view={view} hasFaces={!!layout?.bands.at(-1)!.hasFaces} />
+      <Key view={view} hasFaces={!!layout?.bands.at(-1)!.hasFaces} followed={left?.followed?.person} />
+      {hasFirstStart && origin && <p class="origin">{origin}</p>}
       {children}
       <p class="small-print">
-        Both sides get the same rolls of the dice. One run proves nothing, so each side also counts many.{" "}
-        {hasFirstStart && isPicked && "This pair was picked: its unchanged run is close to the real history. "}
+        Both sides get the same rolls of the dice. One run proves nothing
+        {tallies.some(Boolean) ? ", so each side also counts many. " : ". "}
         {hasFirstStart && view.basis}
       </p>
       <p class="spoken" role="status">
@@ -128,7 +126,7 @@ function useRoom() {
   return [frame, room] as const;
 }
 
-function Controls({ view: { stage, real }, player, from }: { view: WatchView; player: Player; from?: number }) {
+function Controls({ view: { stage, real, scope }, player, from }: { view: WatchView; player: Player; from?: number }) {
   const { month, isPlaying } = player;
   const last = stage.months.length - 1;
   const at = (place: number) => ({ left: `${(100 * place) / Math.max(1, last)}%` });
@@ -168,6 +166,7 @@ function Controls({ view: { stage, real }, player, from }: { view: WatchView; pl
           ))}
         </div>
       </div>
+      {scope && <p class="scope-line">{scope}</p>}
       {real.length > 0 && (
         <p class={happened?.month === month ? "real-line just-now" : "real-line"}>
           <b>What really happened{happened ? `, ${stage.months[happened.month]!.name}:` : ""}</b>{" "}
@@ -181,7 +180,7 @@ function Controls({ view: { stage, real }, player, from }: { view: WatchView; pl
 }
 
 /** Where the top body has no portraits, the key names the colours. */
-function Key({ view: { stage }, hasFaces }: { view: WatchView; hasFaces: boolean }) {
+function Key({ view: { stage }, hasFaces, followed }: { view: WatchView; hasFaces: boolean; followed?: number }) {
   const [own, other] = [campOf(stage, stage.holder), campOf(stage, stage.holder === 0 ? 1 : 0)];
   return (
     <p class="dot-key">
@@ -210,6 +209,11 @@ function Key({ view: { stage }, hasFaces }: { view: WatchView; hasFaces: boolean
       <span>
         <i class="free" /> follows nobody
       </span>
+      {followed !== undefined && (
+        <span>
+          <i class="followed" /> {nameOf(stage, followed)}, whose vote is followed back
+        </span>
+      )}
       {stage.regions.length > 1 && stage.regions.some(({ isSizeAssumed }) => isSizeAssumed) && <span>The regions’ sizes are assumed.</span>}
     </p>
   );

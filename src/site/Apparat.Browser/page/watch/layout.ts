@@ -1,5 +1,5 @@
 // Where the bodies of the picture lie. Both sides share one layout, so that they can be compared at a glance.
-import type { RunRecord, Stage } from "../engine/calls";
+import type { RunRecord, Stage, WatchView } from "../engine/calls";
 import { sum } from "./seats";
 
 export interface Box {
@@ -12,6 +12,8 @@ export interface Box {
 /** The room for a body's members. Its heading stands above that, or below for the bosses. */
 export interface Band extends Box {
   headingY: number;
+  /** Where the figures of a real vote stand: in the heading, or on a line of their own below it. */
+  tallyY: number;
   /** The most members that it ever has. */
   most: number;
   hasFaces: boolean;
@@ -31,9 +33,10 @@ export interface Layout {
 
 const mostFaces = 16;
 const headingHeight = 17;
+const tallyHeight = 15;
 export const linkHeight = 14;
 
-export function layOut(stage: Stage, runs: RunRecord[], width: number, height: number): Layout {
+export function layOut({ stage, real }: WatchView, runs: RunRecord[], width: number, height: number): Layout {
   const isNarrow = width < 430;
   const x = isNarrow ? 52 : 80;
   const inner = width - x - 2;
@@ -45,19 +48,28 @@ export function layOut(stage: Stage, runs: RunRecord[], width: number, height: n
     kind === "Counted" ? (isNarrow ? 85 : 100) : kind === "Bosses" ? (isNarrow ? 51 : 43) : hasFaces[body] ? 56 : 36,
   );
   const links = stage.bodies.length - (hasBosses ? 2 : 1);
-  const scale = (height - stage.bodies.length * headingHeight - links * linkHeight - 2) / sum(wanted);
+  const tallyLines = stage.bodies.map((_, body) =>
+    inner < 470 && real.some((event) => event.tally && event.body === body) ? tallyHeight : 0,
+  );
+  const room = height - stage.bodies.length * headingHeight - links * linkHeight - sum(tallyLines) - 2;
+  // The names of the regions cannot shrink.
+  const forBosses = sum(wanted.filter((_, body) => stage.bodies[body]!.kind === "Bosses")) * Math.max(1, room / sum(wanted));
+  const scale = (room - forBosses) / sum(wanted.filter((_, body) => stage.bodies[body]!.kind !== "Bosses"));
   const bands: Band[] = [];
   let y = 0;
   for (let body = stage.bodies.length - 1; body >= 0; body--) {
     const isBosses = stage.bodies[body]!.kind === "Bosses";
-    const own = wanted[body]! * scale;
+    const own = isBosses ? forBosses : wanted[body]! * scale;
     if (!isBosses) y += headingHeight + (bands.length > 0 ? linkHeight : 0);
+    const headingY = isBosses ? y + own + 14 : y - 5;
+    y += tallyLines[body]!;
     bands.unshift({
       x,
       y,
       width: inner,
       height: own,
-      headingY: isBosses ? y + own + 14 : y - 5,
+      headingY,
+      tallyY: headingY + tallyLines[body]!,
       most: most[body]!,
       hasFaces: hasFaces[body]!,
     });

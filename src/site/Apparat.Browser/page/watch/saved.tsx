@@ -11,8 +11,8 @@ function SavedWatch() {
   const { change, left, right } = view.pair;
   const player = usePlayer(view.stage.months.length, [left!, right!]);
   const [shownSide, onFlip] = useState(0);
-  const fates = [view.fates[change.before!], view.fates[change.after!]];
-  return <Watch {...{ view, player, change, left, right, fates, shownSide, onFlip }} isPicked={view.isPicked} />;
+  const tallies = [view.fates[change.before!], view.fates[change.after!]];
+  return <Watch {...{ view, player, change, left, right, tallies, shownSide, onFlip }} origin={view.picked} />;
 }
 
 render(<SavedWatch />, document.getElementById("part-watch")!);

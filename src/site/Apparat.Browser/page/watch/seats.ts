@@ -12,6 +12,20 @@ export const seatsIn = (run: RunRecord, body: number, month: number) =>
 export const assemblyIn = (run: RunRecord, body: number, month: number): DelegateAssembly | undefined =>
   run.assemblies.findLast((assembly) => assembly.body === body && assembly.from <= month);
 
+/** Whether a body is drawn as it last met, in an earlier month. */
+export const isPast = (stage: Stage, run: RunRecord, body: number, month: number) =>
+  stage.regions.length > 0 && (assemblyIn(run, body, month)?.from ?? month) < month;
+
+/** Whether a person's vote is the one that is followed back, from their appointment on. */
+export const isFollowed = ({ followed }: RunRecord, person: number | undefined, month: number) =>
+  !!followed && followed.person === person && month >= followed.appointed;
+
+/** Whether the office's appointee is first drawn in this month. One who came just after a congress is drawn from the next. */
+export const isNew = (run: RunRecord, seat: SeatSpell, month: number) =>
+  seat.byOffice &&
+  (seat.since === month ||
+    (seat.since === month - 1 && seat.from === month && !seatsIn(run, seat.body, month - 1).some(({ person }) => person === seat.person)));
+
 export const sum = (numbers: number[]) => numbers.reduce((all, number) => all + number, 0);
 
 export const leaderOf = (stage: Stage, person: number) => stage.leaders.findIndex((leader) => leader.person === person);

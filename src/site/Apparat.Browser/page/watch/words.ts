@@ -1,6 +1,6 @@
 // The figures of the record in words, for a tapped dot and for a screen reader.
 import type { RunRecord, Stage } from "../engine/calls";
-import { assemblyIn, ballotsOf, leaderName, leaderOf, seatsIn, sum } from "./seats";
+import { assemblyIn, ballotsOf, isFollowed, isNew, isPast, leaderName, leaderOf, seatsIn, sum } from "./seats";
 
 /** A person in a body, or a block of a counted body. */
 export interface Picked {
@@ -13,7 +13,13 @@ const lists = new Intl.ListFormat("en-GB");
 
 export const listOf = (parts: string[]) => lists.format(parts);
 
-const nameOf = (stage: Stage, person: number) => stage.people[person] ?? "An invented official";
+/** An invented person has the number that a chronicle gives them. */
+export const nameOf = (stage: Stage, person: number) => stage.people[person] ?? `Invented person no. ${person - stage.people.length + 1}`;
+
+const sideOf = (stage: Stage, follows: number) => (follows < 0 ? "nobody" : leaderName(stage, follows));
+
+const hasCongress = (run: RunRecord, month: number) =>
+  run.assemblies.some(({ from, blocks }) => from === month && blocks.some(({ led }) => led > 0));
 
 function officeInWords(stage: Stage, run: RunRecord, month: number) {
   const hasAlwaysHeld = run.months.slice(0, month + 1).every(({ officeHolder }) => leaderOf(stage, officeHolder) === stage.holder);
@@ -23,7 +29,8 @@ function officeInWords(stage: Stage, run: RunRecord, month: number) {
 export function countsInWords(stage: Stage, run: RunRecord, month: number) {
   const sentences = run.months[month]!.counts.map(({ members, supporters, byOffice }, body) => {
     const placed = byOffice > 0 ? `, and ${officeInWords(stage, run, month)} put ${byOffice} there` : "";
-    const figures = members > 0 ? `${supporters} of ${members} follow ${leaderName(stage, stage.holder)}${placed}` : "no members yet";
+    const follow = isPast(stage, run, body, month) ? "followed" : "follow";
+    const figures = members > 0 ? `${supporters} of ${members} ${follow} ${leaderName(stage, stage.holder)}${placed}` : "no members yet";
     return `${stage.bodies[body]!.name}: ${figures}.`;
   });
   return sentences.join(" ");
@@ -39,7 +46,7 @@ function placeOf(stage: Stage, branch: number) {
 /** What the office did in a month that has no other news. */
 export function appointmentsInWords(stage: Stage, run: RunRecord, month: number) {
   const body = stage.bodies.findIndex(({ kind }) => kind === "Bosses");
-  const sent = seatsIn(run, body, month).filter((seat) => seat.byOffice && seat.since === month);
+  const sent = seatsIn(run, body, month).filter((seat) => isNew(run, seat, month));
   if (sent.length === 0) return undefined;
   const named = sent.filter(({ seat }) => regionOf(stage, seat)?.branches.length === 1).map(({ seat }) => placeOf(stage, seat));
   const others = sent.length - named.length;
@@ -57,7 +64,10 @@ export function choicesIn(stage: Stage, run: RunRecord, body: number, month: num
   const isBosses = stage.bodies[body]!.kind === "Bosses";
   return seatsIn(run, body, month)
     .sort((a, b) => (isBosses ? a.seat - b.seat : a.person - b.person))
-    .map(({ person, seat }) => [{ body, person }, `${nameOf(stage, person)}${isBosses ? `, boss of ${placeOf(stage, seat)}` : ""}`]);
+    .map(({ person, seat }) => [
+      { body, person },
+      `${nameOf(stage, person)}${isBosses ? `, boss of ${placeOf(stage, seat)}` : ""}${isFollowed(run, person, month) ? " (followed back)" : ""}`,
+    ]);
 }
 
 const blockName = (stage: Stage, body: number, block: number, blocks: number) =>
@@ -86,17 +96,31 @@ function personInWords(stage: Stage, run: RunRecord, month: number, body: number
       ? `, thanks to ${leaderName(stage, seat.thanksTo)}’s side`
       : "";
   return [
-    isLeader
-      ? "Leads a following."
-      : follows !== undefined && `Follows ${follows < 0 ? "nobody" : leaderName(stage, follows)} in this run.`,
+    isLeader ? "Leads a following." : follows !== undefined && `Follows ${sideOf(stage, follows)} in this run.`,
+    !isLeader && follows !== undefined && changeOfSide(stage, run, month, body, person, follows),
     !seat
       ? "Has no seat here at the end of this month."
       : seat.since < 0
         ? "Has had this seat from the start."
         : `In this run, got this seat in ${stage.months[seat.since]!.name}${by}.`,
+    isFollowed(run, person, month) &&
+      `This is the vote that is followed back: in ${stage.months[run.followed!.voted]!.name}, ${month < run.followed!.voted ? "will vote" : "voted"} for the motion ${run.followed!.motion}.`,
     voted >= 0 &&
+      !(isFollowed(run, person, month) && voted === run.followed!.voted) &&
       `In the simulated vote of ${stage.months[voted]!.name}, voted ${ballotIn(voted)!.yes > 0 ? "for" : "against"} the motion ${run.months[voted]!.event!.vote!.motion}.`,
   ];
+}
+
+// In the month of a congress, a boss is drawn as they came to it, and may sit on another side in the committee that it elected.
+function changeOfSide(stage: Stage, run: RunRecord, month: number, body: number, person: number, follows: number) {
+  const others = run.seats.filter((one) => one.person === person && one.follows !== follows);
+  const meanwhile = others.find((one) => one.from <= month && month <= one.until);
+  if (meanwhile && hasCongress(run, month))
+    return stage.bodies[body]!.kind === "Bosses"
+      ? `Follows ${sideOf(stage, meanwhile.follows)} after this congress.`
+      : `Came to this month’s congress following ${sideOf(stage, meanwhile.follows)}.`;
+  const last = others.filter((one) => one.until < month).sort((a, b) => b.until - a.until)[0];
+  return last && `Still followed ${sideOf(stage, last.follows)} in ${stage.months[last.until]!.name}.`;
 }
 
 function blockInWords(stage: Stage, run: RunRecord, month: number, body: number, block: number) {
@@ -105,10 +129,16 @@ function blockInWords(stage: Stage, run: RunRecord, month: number, body: number,
   const { followers, boss, led } = assembly.blocks[block];
   const camps = [...followers.entries()].filter(([, count]) => count > 0).sort((a, b) => b[1] - a[1]);
   const counts = camps.map(([leader, count]) => `${count} for ${stage.leaders[leader] ? leaderName(stage, leader) : "nobody"}`);
-  const bosses = boss < 0 ? "their bosses" : `their boss, ${stage.people[boss] ?? "an invented official"}`;
+  const bossesBody = stage.bodies.findIndex(({ kind }) => kind === "Bosses");
+  const bossIn = (at: number) => seatsIn(run, bossesBody, at).find(({ seat }) => seat === stage.regions[block]?.branches[0]);
+  const [then, now] = boss < 0 ? [] : [bossIn(assembly.from), bossIn(month)];
+  const bosses = then ? `their boss, ${nameOf(stage, boss).replace(/^Invented/, "invented")}` : "their bosses";
   return [
     `${sum(followers)} in ${stage.months[assembly.from]!.name}: ${listOf(counts)}.`,
-    led > 0 && `${led} of them follow ${bosses}.`,
+    led > 0 &&
+      `${led} of them follow ${bosses}${then && leaderOf(stage, boss) < 0 ? `, who came for ${sideOf(stage, then.follows)}` : ""}.`,
+    then && now?.person !== boss && "That boss has since left the post.",
+    then && now?.person === boss && now.follows !== then.follows && `That boss now follows ${sideOf(stage, now.follows)}.`,
     assembly.blocks.length > 1 && stage.regions[block]!.isSizeAssumed && "The size of this block is assumed.",
   ];
 }

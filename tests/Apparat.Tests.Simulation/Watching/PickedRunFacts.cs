@@ -1,0 +1,114 @@
+using System.Text;
+
+namespace Apparat.Tests;
+
+/// <summary>The run that is shown first has the real scenes that its case lists, or says which it lacks.</summary>
+public sealed class PickedRunFacts : AtTheConsole
+{
+    private const string Stalin = "history/bolshevik-party";
+    private const string Khrushchev = "history/cpsu-1953";
+
+    [Theory]
+    [InlineData(Stalin)]
+    [InlineData(Khrushchev)]
+    public async Task It_lacks_just_the_scenes_that_it_names(string name)
+    {
+        var (scenario, saved) = (ScenarioFile.Load(name), PrecomputedResults.Read(name)!);
+        var list = ScenesFile.Beside(name, scenario)!;
+
+        var found = SceneSearch.Fullest(
+            scenario.With(scenario.RealSeats),
+            saved.Seed,
+            list.Scenes,
+            [saved.ClosestRun!.Value],
+            null,
+            default
+        );
+
+        Assert.Equal(saved.Search!.Lacks, found.Single().Value.Select(scene => scene.Name));
+        Assert.Equal((list.Runs, list.Scenes.Length), (saved.Search.Runs, saved.Search.Scenes));
+        var told = await Say("tell", name);
+        Assert.All(saved.Search.Lacks, scene => Assert.Contains(scene, told, StringComparison.Ordinal));
+        Assert.Contains($"of {Figures.Count(list.Runs)} runs", told, StringComparison.Ordinal);
+    }
+
+    // It reads the picture, and not what the search saw.
+    [Fact]
+    public void Stalins_picture_shows_the_scenes_on_which_the_answer_rests()
+    {
+        var (stage, run) = Picture(Stalin, PrecomputedResults.Read(Stalin)!.ClosestRun!.Value);
+
+        Assert.Contains("The Party Congress will not hear it", run.Months[At("1924-05")].Event!.Text, StringComparison.Ordinal);
+        Assert.Equal(("Kaganovich", "Stalin"), Boss("Ukraine", "1925-12"));
+        Assert.Equal(("Zinoviev", "Zinoviev"), Boss("Leningrad", "1925-12"));
+        Assert.Contains("At the congress, Leningrad backs Zinoviev.", run.Months[At("1925-12")].Event!.Text, StringComparison.Ordinal);
+        Assert.Contains(run.Months[At("1926-01")..], month => month.Event?.Text.Contains("Kirov becomes boss of Leningrad") == true);
+        Assert.Empty(Out("1925-11"));
+        Assert.Equal(["Kamenev", "Trotsky", "Zinoviev"], Out("1927-12").Order());
+        Assert.Contains(run.Months, month =>
+            month.Event?.Vote is { Motion: var motion } vote && motion.Contains("expel") && motion.Contains("Trotsky") && vote.Yes > vote.No
+        );
+        Assert.Equal((false, true), (Out("1928-01").Contains("Bukharin"), Out("1929-12").Contains("Bukharin")));
+        Assert.StartsWith("Stalin wins", run.Ending, StringComparison.Ordinal);
+        Assert.InRange(run.Followed!.Person, 0, stage.People.Length - 1);
+
+        int At(string month) => Array.FindIndex(stage.Months, one => one.Id == month);
+
+        string Leader(int leader) => stage.People[stage.Leaders[leader].Person];
+
+        HashSet<string> Out(string month) => [.. run.Months[At(month)].Fallen.Select(Leader)];
+
+        (string Name, string Follows) Boss(string region, string month)
+        {
+            var branch = stage.Regions.Single(one => one.Name == region).Branches[0];
+            var dot = run.Seats.Single(one => (one.Body, one.Seat) == (0, branch) && one.From <= At(month) && At(month) <= one.Until);
+            return (stage.People[dot.Person], Leader(dot.Follows));
+        }
+    }
+
+    [Fact]
+    public void Beria_is_out_from_his_arrest_on()
+    {
+        var (stage, run) = Picture(Khrushchev, 0);
+
+        var beria = Array.FindIndex(stage.Leaders, leader => stage.People[leader.Person] == "Beria");
+
+        Assert.Equal("1953-06", stage.Months[Array.FindIndex(run.Months, month => month.Fallen.Contains(beria))].Id);
+    }
+
+    [Fact]
+    public void The_boards_picture_tells_its_seats_and_ends_with_who_has_them()
+    {
+        var (_, run) = Picture(Board, 0);
+
+        var changes = run
+            .Months.Zip(run.Months[1..])
+            .Where(two => two.First.Counts[0].Supporters != two.Second.Counts[0].Supporters)
+            .ToList();
+
+        Assert.NotEmpty(changes);
+        Assert.All(changes, two => Assert.Matches("side (grows|shrinks)", two.Second.Event!.Text));
+        Assert.Matches(@"wins this run|in control.* \d of \d seats", run.Ending);
+    }
+
+    [Theory]
+    [InlineData("{happens: Stalin leaves Politbureau}", "A scene cannot say")]
+    [InlineData("{in: 1925, happens: Stalin leaves Politburo}", "Write a month")]
+    [InlineData("{in: 1935-01, happens: Stalin leaves Politburo}", "no month in the scenario")]
+    [InlineData("{when: 1925-01}", "There is no key \"when\"")]
+    [InlineData("{in: 1925-01}", "says nothing")]
+    public void A_mistake_in_a_scene_is_named_with_its_line(string scene, string message)
+    {
+        var file = Encoding.UTF8.GetBytes($"search: 10\nscenes:\n  a scene: {scene}\n");
+
+        var error = Assert.Throws<RefusedCallException>(() => ScenesFile.Read("my.scenes.yaml", file, ScenarioFile.Load(Stalin)));
+
+        Assert.Matches($"my.scenes.yaml.*3.*{message}", error.Message);
+    }
+
+    private static (Apparat.Stage Stage, RunRecord Run) Picture(string name, int run)
+    {
+        var watcher = WatchCall.WatcherOf(LoadedScenario.Shipped(name));
+        return (watcher.Machine.Stage, watcher.Record(new ChangeMenu(watcher.Machine, 1922).WithoutPowers().Before, run));
+    }
+}
