@@ -1,6 +1,8 @@
 # The real scenes on which the answer's verdicts rest. They change no run: "explain --save" shows first a run that has the most of them.
 # The format is in docs/reference/chronicles.md, and the sources are those of the answer.
 search: 20000
+# A longer search, among runs with promising draws, found this one. None of the first runs has the revolt of 1957 with all the rest.
+also: 10234127
 scenes:
   Kozlov leads Leningrad for Khrushchev at the congress of 1956:
     in:      1956-02

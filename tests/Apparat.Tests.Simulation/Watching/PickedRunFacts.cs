@@ -29,7 +29,7 @@ public sealed class PickedRunFacts : AtTheConsole
         Assert.Equal((list.Runs, list.Scenes.Length), (saved.Search.Runs, saved.Search.Scenes));
         var told = await Say("tell", name);
         Assert.All(saved.Search.Lacks, scene => Assert.Contains(scene, told, StringComparison.Ordinal));
-        Assert.Contains($"of {Figures.Count(list.Runs)} runs", told, StringComparison.Ordinal);
+        Assert.Matches($"of {Figures.Count(list.Runs)} (other )?runs ha(s|ve) that many", told);
     }
 
     // It reads the picture, and not what the search saw.
@@ -64,6 +64,19 @@ public sealed class PickedRunFacts : AtTheConsole
             var dot = run.Seats.Single(one => (one.Body, one.Seat) == (0, branch) && one.From <= At(month) && At(month) <= one.Until);
             return (stage.People[dot.Person], Leader(dot.Follows));
         }
+    }
+
+    [Fact]
+    public void In_Khrushchevs_picture_the_committee_saves_him_from_the_Presidium()
+    {
+        var (stage, run) = Picture(Khrushchev, PrecomputedResults.Read(Khrushchev)!.ClosestRun!.Value);
+
+        var captions = run.Months.Where((_, at) => stage.Months[at].Id.StartsWith("1957", StringComparison.Ordinal));
+
+        Assert.Matches(
+            "gets the Presidium to remove Khrushchev as First Secretary, .{1,10} The Central Committee overturns that",
+            string.Join(' ', captions.Select(month => month.Event?.Text))
+        );
     }
 
     [Fact]

@@ -13,8 +13,10 @@ internal sealed record SceneSearch(int Runs, int Alike, int Scenes, string[] Lac
         get
         {
             var has = Lacks.Length == 0 ? Invariant($"all {Scenes}") : Invariant($"{Scenes - Lacks.Length} of the {Scenes}");
-            var alike = Alike == 0 ? "None" : $"{(2 * Alike < Runs ? "Only " : "")}{Figures.Count(Alike)}";
-            var rarity = $"{alike} of {Figures.Count(Runs)} runs {(Alike > 1 ? "have" : "has")}";
+            var rarity =
+                Alike == 0
+                    ? $"None of {Figures.Count(Runs)} other runs has"
+                    : $"{(2 * Alike < Runs ? "Only " : "")}{Figures.Count(Alike)} of {Figures.Count(Runs)} runs {(Alike == 1 ? "has" : "have")}";
             var lacks = Lacks.Length == 0 ? "" : $" It lacks {(Lacks.Length == 1 ? "this" : "these")}: {string.Join("; ", Lacks)}.";
             return $"because it has {has} real scenes that we looked for. {rarity} that many.{lacks}";
         }
