@@ -60,7 +60,10 @@ public sealed class OneBaselineFacts : AtTheConsole
         var losses = Found($@"Seven, from {month}.*?<b>lost (?<figure>\d+%)", await File.ReadAllTextAsync(Path("page.html")));
         Assert.NotEmpty(losses);
         // Where the wins do not clearly change, the losses are the headline.
-        Assert.Equal(losses, Found(@"(loses it|out of the Politburo more often:) in (?<figure>\d+%)", (await Run("what-if", Flagship, entry)).Out));
+        Assert.Equal(
+            losses,
+            Found(@"(loses it|out of the Politburo more often:) in (?<figure>\d+%)", (await Run("what-if", Flagship, entry)).Out)
+        );
     }
 
     [Fact]

@@ -32,6 +32,20 @@ public sealed class PickedRunFacts : AtTheConsole
         Assert.Matches($"of {Figures.Count(list.Runs)} (other )?runs ha(s|ve) that many", told);
     }
 
+    [Fact]
+    public void A_search_keeps_the_runs_that_lack_the_fewest_scenes_however_early_it_stops_the_others()
+    {
+        var scenario = ScenarioFile.Load(Stalin);
+        var (world, scenes) = (scenario.With(scenario.RealSeats), ScenesFile.Beside(Stalin, scenario)!.Scenes);
+        var whole = new SceneWatcher(new(world), scenes, () => scenes.Length);
+        int[] lacking = [.. Enumerable.Range(0, 30).Select(run => whole.LackingIn(7, run).Length)];
+
+        var found = SceneSearch.Fullest(world, 7, scenes, [.. Enumerable.Range(0, 30)], null, default);
+
+        Assert.Equal(Enumerable.Range(0, 30).Where(run => lacking[run] == lacking.Min()), found.Keys);
+        Assert.NotEqual(lacking.Min(), lacking.Max());
+    }
+
     // It reads the picture, and not what the search saw.
     [Fact]
     public void Stalins_picture_shows_the_scenes_on_which_the_answer_rests()

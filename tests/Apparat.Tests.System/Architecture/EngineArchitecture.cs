@@ -47,6 +47,7 @@ public sealed class EngineArchitecture
                 "RecordedMotionForecaster",
                 "RunRecorder",
                 "RunSituation",
+                "SceneWatcher",
                 "SeatRecorder",
                 "SimulationState",
                 "SteeredRun",

@@ -9,9 +9,25 @@ namespace Apparat;
 internal sealed record Scene(string Name, Turn From, Turn Until, SceneFact[] Happens, SceneFact[] Never);
 
 /// <summary>One sentence of a scene.</summary>
-/// <param name="Holds">Looks at a run at the end of a turn. Its journal has the votes and delegations of that turn alone.</param>
+/// <param name="Holds">Looks at a run at the end of a turn.</param>
 /// <param name="IsFirstEnd">Whether the sentence is about the turn in which that first stops holding.</param>
-internal sealed record SceneFact(Func<SimulationState, bool> Holds, bool IsFirstEnd = false);
+internal sealed record SceneFact(Func<ISceneView, bool> Holds, bool IsFirstEnd = false);
+
+/// <summary>What a scene can ask of a run at the end of a turn.</summary>
+internal interface ISceneView
+{
+    Situation Now { get; }
+
+    bool Holds(PersonId person, Seat seat);
+
+    bool AreOpposed(PersonId one, PersonId other);
+
+    /// <summary>Whom the boss in a seat followed at a congress of this turn; nobody if none has met.</summary>
+    PersonId PatronAtCongress(Seat boss);
+
+    /// <summary>Whether a body has carried such a motion in this turn, even if it was then overturned.</summary>
+    bool HasVotedToRemove(OrganId body, PersonId target);
+}
 
 /// <summary>The scenes of a case, and how many runs to search for them.</summary>
 /// <param name="Scenes">What to look for.</param>

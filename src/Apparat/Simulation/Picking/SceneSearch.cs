@@ -37,13 +37,11 @@ internal sealed record SceneSearch(int Runs, int Alike, int Scenes, string[] Lac
         Parallel.ForEach(
             numbers,
             new ParallelOptions { CancellationToken = cancel, MaxDegreeOfParallelism = Environment.ProcessorCount },
-            () => new TurnLoop(compiled),
-            (number, _, loop) =>
+            () => new SceneWatcher(compiled, scenes, () => Volatile.Read(ref fewest)),
+            (number, _, watcher) =>
             {
-                var watcher = new SceneWatcher(scenes, () => Volatile.Read(ref fewest));
-                loop.Play(seed, number, watcher);
-                Keep(number, watcher.Lacking);
-                return loop;
+                Keep(number, watcher.LackingIn(seed, number));
+                return watcher;
             },
             _ => { }
         );

@@ -11,23 +11,23 @@ internal sealed class SceneSentences(Scenario scenario)
     public SceneFact? Read(string sentence)
     {
         if (Split(" sits in ", Person, Body) is var (member, body))
-            return new(run => run.Scene.Sits(member, body));
+            return new(run => run.Now.Sits(member, body));
         if (Split(" leaves ", Person, Body) is var (leaver, left))
-            return new(run => run.Scene.Sits(leaver, left), IsFirstEnd: true);
+            return new(run => run.Now.Sits(leaver, left), IsFirstEnd: true);
         if (Split(" leads ", Person, SeatOfBoss) is var (boss, seat))
-            return new(run => run.Seats.Holder[run.Compiled.Flat(seat)] == boss.Index);
+            return new(run => run.Holds(boss, seat));
         if (sentence.EndsWith(" is expelled", StringComparison.Ordinal) && Person(sentence[..^" is expelled".Length]) is { } outcast)
-            return new(run => run.Scene.StandingOf(outcast) is Standing.Expelled or Standing.Exiled);
+            return new(run => run.Now.StandingOf(outcast) is Standing.Expelled or Standing.Exiled);
         if (Split(" opposes ", Leader, Leader) is var (one, other))
-            return new(run => AreOpposed(run, one, other));
+            return new(run => run.AreOpposed(one, other));
         if (Split(" backs ", SeatOfBoss, Leader) is var (backer, backed))
-            return new(run => PatronAtCongress(run, backer) == backed);
+            return new(run => run.PatronAtCongress(backer) == backed);
         if (Split(" opposes ", SeatOfBoss, Leader) is var (rebel, opposed))
-            return new(run => AreOpposed(run, PatronAtCongress(run, rebel), opposed));
+            return new(run => run.AreOpposed(run.PatronAtCongress(rebel), opposed));
         if (Split(" hears ", Body, Document) is var (audience, document))
-            return new(run => run.Scene.Heard(document, audience));
+            return new(run => run.Now.Heard(document, audience));
         if (Split(" votes to remove ", Body, Person) is var (voters, target))
-            return new(run => HasVotedToRemove(run, voters, target));
+            return new(run => run.HasVotedToRemove(voters, target));
         return null;
 
         (TSubject, TObject)? Split<TSubject, TObject>(string verb, Func<string, TSubject?> before, Func<string, TObject?> after)
@@ -35,19 +35,6 @@ internal sealed class SceneSentences(Scenario scenario)
             where TObject : struct =>
             sentence.Split(verb) is [var start, var end] && before(start) is { } subject && after(end) is { } what ? (subject, what) : null;
     }
-
-    private static bool AreOpposed(SimulationState run, PersonId one, PersonId other) =>
-        run.Compiled.IsContender(one.Index) && run.Blocs.AreOpposed(run.Compiled.HeadNumber(one), run.Compiled.HeadNumber(other));
-
-    // Nobody, unless a congress has met in this turn.
-    private static PersonId PatronAtCongress(SimulationState run, Seat boss) =>
-        run.Journal.Delegations!.Where(sent => sent.Branch == boss.Number).Select(sent => sent.Patron).FirstOrDefault(PersonId.None);
-
-    // A censure is no removal: it has a position, which is what it costs in esteem.
-    private static bool HasVotedToRemove(SimulationState run, OrganId body, PersonId target) =>
-        run.Journal.Votes!.Exists(vote =>
-            vote is { Move: { Kind: MoveKind.Removal, Position: 0 }, Value: > 0 } && vote.Organ == body && vote.Move.Struck.Contains(target)
-        );
 
     private PersonId? Person(string name) => scenario.Cast.People.FirstOrDefault(person => person.Name == name)?.Id;
 
