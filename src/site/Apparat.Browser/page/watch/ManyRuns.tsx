@@ -29,8 +29,10 @@ export function ManyRuns({ stage, tally }: { stage: Stage; tally: RunTally }) {
               {leaderName(stage, stage.holder)} {winsInWords(tally)}
             </b>
             <small>
-              <i data-fate="S" /> keeps a seat in {tally.seated} <i data-fate="O" />
-              &nbsp;is&nbsp;out&nbsp;in&nbsp;{tally.lost}
+              <i data-fate="S" /> keeps a seat in {tally.seated}{" "}
+              <span class="together">
+                <i data-fate="O" /> is out in {tally.lost}
+              </span>
             </small>
           </>
         ) : (

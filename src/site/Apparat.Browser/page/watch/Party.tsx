@@ -160,7 +160,7 @@ function Heading({ view: { stage, real }, layout, run, month, body, vote }: Prop
 
   // Each list runs from the fullest wording to the shortest.
   function titles() {
-    if (vote) return vote.meeting === name ? [`${name} votes`, name] : [`${name} and others vote`, `${name} and others`, `${name} +`, name];
+    if (vote) return vote.meeting === name ? [`${name} votes`, name] : [`${name} and others vote`, `${name} and others`, name];
     if (isAtCongress) return [`${name} at the congress`, name];
     return isPast(stage, run, body, month) ? [`${name} of ${stage.months[met!.from]!.id.slice(0, 4)}`, name] : [name];
   }
@@ -233,7 +233,7 @@ function Regions({ view: { stage }, layout }: Props) {
     return (
       <g key={name} class={lines > 2 ? "region crowded" : "region"}>
         {branches.length === 1 && line > 0 && <path d={`M${x + width / 2} ${band.y + 19}V${y - 8}`} />}
-        <text x={x + width / 2 + (branches.length > 1 ? 8 : 0)} y={y}>
+        <text x={x + width / 2 + (branches.length === 1 ? 0 : layout.width < 300 ? 13 : 8)} y={y}>
           {name}
         </text>
       </g>
