@@ -11,6 +11,25 @@ public sealed class ShippedBaseFacts : AtTheConsole
         Assert.Equal(fingerprint, (string)(await Run("tell", name, "--run", "0", "--json")).Json["picture"]!["run"]!["fingerprint"]!);
 
     [Fact]
+    public async Task The_vote_that_is_followed_back_leads_to_the_office_that_appoints_the_bosses() =>
+        Assert.Equal(
+            "Personnel Office",
+            (string)(await Run("tell", "history/china-1977", "--run", "1", "--json")).Json["followed_vote"]!["office"]!
+        );
+
+    [Fact]
+    public async Task An_arrest_is_not_told_as_a_death()
+    {
+        await Run("new", Path("mine"), "--kind", "succession");
+        var file = Write("mine/arrest.yaml", "based on: scenario.yaml\nevents:\n  1971-03-10: Basil is arrested [declared]\n");
+
+        var told = await Say("tell", file, "--run", "0", "--all");
+
+        Assert.Contains("Basil is out of politics.", told, StringComparison.Ordinal);
+        Assert.DoesNotMatch("Basil (dies|is dead)", told);
+    }
+
+    [Fact]
     public void Its_clauses_stand_at_the_line_that_names_it()
     {
         var file = ScenarioFile.Find("history/cpsu-1985");

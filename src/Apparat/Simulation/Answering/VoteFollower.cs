@@ -28,15 +28,19 @@ internal sealed class VoteFollower
 
     public OrganId Office { get; }
 
-    /// <summary>For the office that the question is about, or else the first that appoints; null if none does.</summary>
+    /// <summary>For the office that the question is about, or else one that appoints bosses, or anybody; null if none does.</summary>
     public static VoteFollower? Of(Trace trace)
     {
         var (charter, asked) = (trace.Scenario.Charter, trace.Scenario.Question?.Office);
         var offices = charter.Organs.Where(organ => organ.IsOffice || organ is { Seats: 1, Counted: false, Count: null });
-        return
-            offices.OrderByDescending(one => one.Id == asked).FirstOrDefault(one => AppointingClauses(charter, one.Id).Any()) is { } office
-            ? new(trace, office.Id)
-            : null;
+        var likeliestFirst = offices.OrderByDescending(one => one.Id == asked).ThenByDescending(AppointsBosses);
+        return likeliestFirst.FirstOrDefault(one => AppointingClauses(charter, one.Id).Any()) is { } office ? new(trace, office.Id) : null;
+
+        bool AppointsBosses(Organ one) =>
+            charter
+                .Clauses.SelectMany(clause => clause.Rules.OfType<SelectionRule>())
+                .SelectMany(rule => rule.Influences)
+                .Any(power => power.Hold == Hold.Fill && power.From == one.Id && charter[power.To].LeadsBranches);
     }
 
     /// <summary>The vote that shows most of the circle, and the earliest of those; null if no appointee votes for a removal that passes.</summary>

@@ -196,7 +196,7 @@ internal sealed class ReasonWording(Trace trace, TraceEntryWording phrases)
             { Kind: TraceKind.Left } other when other != left =>
                 $"{who} has lost {phrases.Seat(other.Organ)}{Untold(place - 1 - before.IndexOf(other))}",
             { Kind: TraceKind.Stood } e when e.Person == left.Person =>
-                $"{who} is {((Standing)(int)e.Value).ToString().ToLowerInvariant()}",
+                $"{who} is {(phrases.IsArrest(e) ? "under arrest" : ((Standing)(int)e.Value).ToString().ToLowerInvariant())}",
             { Kind: TraceKind.Voted or TraceKind.Referendum or TraceKind.Vetoed } when !left.By.IsNone || before.Exists(IsAgainst) =>
                 ByVote,
             { Kind: TraceKind.Happened } => "a dated event brings it",

@@ -301,8 +301,13 @@ internal sealed class TraceEntryWording
     {
         var (before, now) = (_standing.GetValueOrDefault(e.Person, Standing.Incapacitated), (Standing)(int)e.Value);
         _standing[e.Person] = now;
-        return IsByPolice(e) ? Exile([e.Person]) : $"{Name(e.Person)} {Stands(before, now)}.";
+        return IsByPolice(e) ? Exile([e.Person]) : $"{Name(e.Person)} {(IsArrest(e) ? "is out of politics" : Stands(before, now))}.";
     }
+
+    /// <summary>The simulation has no prison, and counts an arrested person as dead.</summary>
+    public bool IsArrest(TraceEntry stood) =>
+        (Standing)(int)stood.Value == Standing.Dead
+        && _scenario.Events.Any(one => one.Happening is Vocabulary.IsArrested arrest && arrest.Person == stood.Person);
 
     public static bool IsByPolice(TraceEntry e) =>
         e is { Kind: TraceKind.Stood, Value: (int)Standing.Exiled, By.IsNone: true } && !string.IsNullOrEmpty(e.Clause.Text);

@@ -137,9 +137,11 @@ function Offers({ choice, month, run, onOpen }: { choice: ChangeChoice; month: n
           {dated.map((one) => (
             <button key={one.choice.from} aria-pressed={isShown(one.choice)} onClick={() => choose(one.choice)}>
               {months[one.choice.from!]!.name}
-              <small>
-                {leaderName(view.stage, view.stage.holder)} wins {view.fates[one.change.after!]!.won}
-              </small>
+              {!isEarlier(address()) && (
+                <small>
+                  {leaderName(view.stage, view.stage.holder)} wins {view.fates[one.change.after!]!.won}
+                </small>
+              )}
             </button>
           ))}
         </div>
