@@ -147,7 +147,9 @@ public sealed class FollowedVoteFacts : AtTheConsole
         Assert.Contains(found.Voter, backers);
         Assert.Equal(found.Appointment, LastMove(found.Voter, metAt, posts));
         Assert.True(IsAppointment(found.Appointment));
-        Assert.Equal(found.Promotion, LastMove(found.Voter, voteAt, voting));
+        // A real appointee may have had the seat before that congress.
+        var seated = LastMove(found.Voter, voteAt, voting)!.Value;
+        Assert.Equal(seated.Turn >= own.Turn ? seated : null, found.Promotion);
         Assert.Contains(entries.Skip(voteAt), e =>
             e.Kind == TraceKind.Left && e.Turn == found.Vote.Turn && found.Vote.Move.Struck.Contains(e.Person)
         );
