@@ -1,7 +1,7 @@
 import type { SeatingView } from "../engine/calls";
 import { useDraft } from "../shell/draft";
-import type { Settle } from "./Check";
 import { quotes } from "./Quote";
+import type { Settle } from "./settle";
 
 /** The id under which the engine asks who fills the seats. */
 const seatsId = "seats";

@@ -4,12 +4,10 @@ import type { AnswersChange, RulesSheetLineView, RoleNameChoicesView } from "../
 import { useDraft } from "../shell/draft";
 import { OtherAnswer } from "./OtherAnswer";
 import { quotes } from "./Quote";
+import type { Settle } from "./settle";
 import { Clauses } from "./Topic";
 
 export const whoIsWho = "who-is-who";
-
-/** Makes a change to the answers, and says whether it was accepted. */
-export type Settle<Change = AnswersChange> = (change: Change) => Promise<boolean>;
 
 export function CheckNames({ roles, settle }: { roles: RoleNameChoicesView[]; settle: Settle }) {
   const [typed, setTyped, forget] = useDraft<Record<number, string>>(whoIsWho, {});

@@ -2,11 +2,11 @@ import { Fragment } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ClauseView, SentenceStatus, SentenceView } from "../engine/calls";
 import { amendAddress } from "../shell/address";
-import type { Settle } from "./Check";
 import { marginOf } from "./margin";
 import { Reading, statusNames } from "./Reading";
 import { FactCard } from "./RuleCard";
 import { withEntry, type Opened, type Session } from "./session";
+import type { Settle } from "./settle";
 
 // Drawing a very long document at once would freeze the page.
 const clausesPerPart = 600;

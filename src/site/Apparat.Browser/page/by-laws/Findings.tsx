@@ -3,9 +3,9 @@ import { useId } from "preact/hooks";
 import type { CheckView, ControlView, FindingView, ReviewPointView } from "../engine/calls";
 import { amendAddress } from "../shell/address";
 import { BoardSeats } from "./BoardSeats";
-import type { Settle } from "./Check";
 import { Control } from "./Control";
 import { quotes } from "./Quote";
+import type { Settle } from "./settle";
 
 interface Props {
   view: CheckView;

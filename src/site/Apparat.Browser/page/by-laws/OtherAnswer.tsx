@@ -1,8 +1,8 @@
 import { useContext, useId } from "preact/hooks";
 import type { RulesSheetLineView, GivenAnswer, OptionView } from "../engine/calls";
 import { useDraft } from "../shell/draft";
-import type { Settle } from "./Check";
 import { OpenText } from "./Quote";
+import type { Settle } from "./settle";
 
 const mostFound = 6;
 

@@ -2,8 +2,9 @@ import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ControlQuestion, InterviewView } from "../engine/calls";
 import { useDraft } from "../shell/draft";
-import { Offers, pressByDigit, type Settle } from "./Check";
+import { Offers, pressByDigit } from "./Check";
 import { Section } from "./Quote";
+import type { Settle } from "./settle";
 
 const reasons = { review: "The weak points depend on this answer.", control: "The routes to control depend on this answer." };
 

@@ -1,7 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { useRef, useState } from "preact/hooks";
 import type { RulesSheetLineView } from "../engine/calls";
-import { CheckFact, pressByDigit, type Settle } from "./Check";
+import { CheckFact, pressByDigit } from "./Check";
+import type { Settle } from "./settle";
 import { Clauses, notConfirmed } from "./Topic";
 
 interface Props<Change> {

@@ -1,7 +1,8 @@
 import type { ComponentChildren } from "preact";
 import type { CheckView } from "../engine/calls";
-import { CheckNames, whoIsWho, type Settle } from "./Check";
+import { CheckNames, whoIsWho } from "./Check";
 import { FactCard, RuleCard } from "./RuleCard";
+import type { Settle } from "./settle";
 
 interface Props {
   view: CheckView;

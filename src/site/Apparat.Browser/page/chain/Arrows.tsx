@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Settle } from "../by-laws/Check";
+import type { Settle } from "../by-laws/settle";
 import { excerpts } from "../by-laws/Quote";
 import { worksheetKey } from "../cure/work";
 import type { ChainLink, ChainView } from "../engine/calls";

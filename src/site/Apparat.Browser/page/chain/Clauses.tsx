@@ -1,7 +1,7 @@
 // The questions that decide a chain, one at a time. Answers are given as `--confirm` takes them.
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Settle } from "../by-laws/Check";
+import type { Settle } from "../by-laws/settle";
 import { excerpts } from "../by-laws/Quote";
 import type { ChainView, ControlChoice, ControlQuestion, Excerpt } from "../engine/calls";
 import { NameForm, SeatsForm } from "./forms";

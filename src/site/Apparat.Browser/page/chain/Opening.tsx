@@ -1,6 +1,6 @@
 import type { ComponentChildren, Ref } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { Settle } from "../by-laws/Check";
+import type { Settle } from "../by-laws/settle";
 import { QuestionCard } from "../by-laws/Questions";
 import { excerpts } from "../by-laws/Quote";
 import type { Opened } from "../by-laws/session";

@@ -1,5 +1,5 @@
 // The sizes, terms and majorities that belong to an arrow.
-import type { Settle } from "../by-laws/Check";
+import type { Settle } from "../by-laws/settle";
 import type { ChainAnswer, ChainLink, YearCount, YearFigure } from "../engine/calls";
 import { useDraft } from "../shell/draft";
 

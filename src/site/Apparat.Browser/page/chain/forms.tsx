@@ -1,7 +1,7 @@
 // The forms that correct a chain. Each gives its answers as `--confirm` takes them.
 import type { ComponentChildren } from "preact";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
-import type { Settle } from "../by-laws/Check";
+import type { Settle } from "../by-laws/settle";
 import { excerpts } from "../by-laws/Quote";
 import type { ChainLink, LinkKind, YearFigure } from "../engine/calls";
 import { useDraft } from "../shell/draft";

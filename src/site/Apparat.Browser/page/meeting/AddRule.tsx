@@ -2,7 +2,7 @@ import type { RuleView } from "../engine/calls";
 import { useDraft } from "../shell/draft";
 import { TextField } from "../votes/fields";
 import { Correction, type Corrected } from "./Correction";
-import type { Corrector } from "./Rule";
+import type { Corrector } from "./corrector";
 
 /** Offers a rule that Apparat did not list. */
 export function AddRule({ label, like: { examples, figures }, by }: { label: string; like: RuleView; by: Corrector }) {

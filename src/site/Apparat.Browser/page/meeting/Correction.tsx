@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { Settle } from "../by-laws/Check";
+import type { Settle } from "../by-laws/settle";
 import type { ClauseView, GivenRule, RuleView } from "../engine/calls";
 import { useDraft } from "../shell/draft";
 import { TextField } from "../votes/fields";

@@ -2,19 +2,11 @@ import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
 import { RuleCard } from "../by-laws/RuleCard";
 import { Topic } from "../by-laws/Topic";
-import type { ClauseView, RuleForm, RuleView } from "../engine/calls";
-import type { Task } from "../shell/task";
+import type { RuleView } from "../engine/calls";
 import { capital, Correction, type Corrected } from "./Correction";
+import type { Corrector } from "./corrector";
 import { FilledForm } from "./RuleForm";
 import { WhatElse } from "./WhatElse";
-
-/** What a rule needs to be confirmed or corrected. */
-export interface Corrector {
-  clauses: ClauseView[];
-  forms: RuleForm[];
-  task: Task;
-  confirm(id: string, words?: string, clause?: string): Promise<boolean>;
-}
 
 interface Props {
   rule: RuleView;

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import type { RuleView } from "../engine/calls";
 import { ChoiceField } from "../votes/fields";
 import { Correction } from "./Correction";
-import type { Corrector } from "./Rule";
+import type { Corrector } from "./corrector";
 
 const asGuessed = { figure: 0, whole: 0, meetings: 0, needs: 0 };
 

@@ -1,7 +1,7 @@
 import type { RuleView } from "../engine/calls";
 import { useDraft } from "../shell/draft";
 import { TextField } from "../votes/fields";
-import type { Corrector } from "./Rule";
+import type { Corrector } from "./corrector";
 
 /** Asks whether a confirmed quorum or majority needs more than its figure. Each vote then asks about that condition. */
 export function WhatElse({ rule, by }: { rule: RuleView; by: Corrector }) {

@@ -5,7 +5,6 @@ import { ask, base64, type Version } from "../engine/engine";
 import type { Watch } from "../engine/transport";
 import { freeName, namesIn, read, readBytes, readText, write } from "../organisation/store";
 import { isMeeting } from "./files";
-import { editsOf, type FormVote } from "./form";
 
 /** Without a vote, an edit of an item is meant for its last. */
 export type Edit = Omit<MeetingEdit, "vote"> & { vote?: number };
@@ -59,27 +58,4 @@ export async function edit(place: MeetingPlace, watch: Watch, edits: Edit[], pap
   if (read(place.id, place.name) !== before) return edit(place, watch, edits, paper);
   void write(place.id, { [place.name]: reply.agenda.file });
   return reply;
-}
-
-const keyInTab = (id: string) => `apparat-meeting:${id}`;
-
-/** The votes that an earlier version of Apparat kept in this tab. The last was still on the screen. */
-export function votesInTab(id: string): FormVote[] {
-  try {
-    const kept: (FormVote & { taken: FormVote[] }) | null = JSON.parse(sessionStorage.getItem(keyInTab(id)) ?? "null");
-    return kept ? [...kept.taken, kept].filter(({ fields }) => Object.values(fields).some(Boolean)) : [];
-  } catch {
-    return [];
-  }
-}
-
-/** Gives them a file for each kind of meeting. */
-export async function moveOutOfTab(id: string, version: Version, watch: Watch) {
-  const votes = votesInTab(id);
-  const kindOf = (vote: FormVote) => vote.fields.kind ?? "Annual";
-  for (const kind of new Set(votes.map(kindOf))) {
-    const edits = votes.filter((vote) => kindOf(vote) === kind).flatMap((vote) => [recordAll, ...editsOf(vote)]);
-    await edit({ id, version, name: newName(id, version) }, watch, edits);
-  }
-  sessionStorage.removeItem(keyInTab(id));
 }

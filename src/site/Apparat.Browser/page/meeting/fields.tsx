@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import type { CountView } from "../engine/calls";
-import type { Corrector } from "./Rule";
+import type { Corrector } from "./corrector";
 import { whole, type Agenda, type At } from "./useAgenda";
 
 export interface PartProps {
