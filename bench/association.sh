@@ -7,7 +7,7 @@ cat <<'YAML'
 scenario: An association and its branches
 from: 2025-01-01
 until: 2027-12-31
-organs:
+bodies:
   Executive: {seats: 5, each: Executive member, meets: quarterly, term: 24 months, rank: 2}
   Secretary: {office of: Executive, term: until next Executive}
 YAML
@@ -21,16 +21,16 @@ YAML
 for i in 1 2 3 4 5 6 7; do echo "  Delegate $i: {holds: [Branch 1]}"; done
 cat <<'YAML'
 contenders: [Ada, Basil, Celia]
-cadres: {number: 60, called: a member}
+other eligible people: {number: 60, called: a member}
 issues:
   Fees: 0
 traits:
-  heads:
+  faction leaders:
     prestige: {base: "0.2..0.8"}
-  cadres:
+  other eligible people:
     prestige: {base: "0.05..0.3"}
 clauses:
-  E1: {means: "Executive coopts Executive by majority, from the slate of Secretary", slate share: 0.3..0.9}
+  E1: {means: "Executive coopts Executive by majority, from the slate of Secretary", slate followed: 0.3..0.9}
   E2: Executive elects Secretary by majority, from Executive
 YAML
 each '  B@: Executive elects Branch @ by majority\n  C@: Branch @ elects Convenor @ by majority, from Branch @\n'
@@ -43,7 +43,7 @@ question:
   holder: Ada
   decisive body: Executive
   prize: Executive
-  headline: rules
+  main outcome: rules
 factors:
   The slate: {kind: rules, strike: E1/slate, office: yes}
 cards:

@@ -37,7 +37,7 @@ internal static class GeneratedScenario
             until:    2008-04-30
             step:     month
             tables:   {branches: branches.csv}
-            organs:
+            bodies:
               Branch Leaders: {seats: 50, leads branches: yes, rank: 0.25, source: declared}
               Congress:       {counted: yes, seats: 500, meets: yearly, source: declared}
               Council:        {seats: 60, meets: every 2 months, term: until next Congress, rank: 0.5, turnover: "0.01 [declared]", source: declared}
@@ -61,17 +61,17 @@ internal static class GeneratedScenario
               Bert: {holds: [Council, Bureau], source: declared}
               Carl: {holds: [Council, Bureau], source: declared}
             contenders: {people: [Anna, Bert, Carl], source: declared}
-            cadres: {number: {{persons + (persons / 5) + 200}}, called: an official, source: declared}
+            other eligible people: {number: {{persons + (persons / 5) + 200}}, called: an official, source: declared}
             branches:
               leanings: {Anna: 0.1..0.3, Bert: 0.1..0.3, Carl: 0.1..0.3}
-              ties:     0.2..0.8
+              loyalties:     0.2..0.8
               source:   declared
             traits:
-              heads:
+              faction leaders:
                 prestige:   {base: "0.2..0.8", source: declared}
                 competence: {base: "normal(0, 0.3)", source: declared}
                 Spending:   {base: "-0.8..0.8", source: declared}
-              cadres:
+              other eligible people:
                 prestige:   {base: "0.05..0.3", source: declared}
                 competence: {base: "normal(0, 0.3)", source: declared}
                 Spending:   {base: "-0.8..0.8", source: declared}
@@ -110,7 +110,7 @@ internal static class GeneratedScenario
               holder:        Anna
               decisive body: Council
               prize:         Bureau
-              headline:      rules
+              main outcome:      rules
               scope:         [A generated charter; it describes nobody.]
 
             """

@@ -6,7 +6,7 @@ step:     month
 sources:  sources.bib
 
 # Members and turnout are declared; the by-laws have a number of directors only for the start, nine.
-organs:
+bodies:
   Members:     {count: 800..900, turnout: 0.4..0.6, each: Member, meets: yearly, source: declared}
   Board:       {seats: 9, each: Director, meets: monthly, term: until next Members, rank: 2, source: asf}
   Board Chair: {office of: Board, term: at pleasure, source: asf}

@@ -6,7 +6,7 @@ step:     month
 sources:  sources.bib
 
 # Holders of tokens as a roll of delegates, declared; votes go by tokens. The foundation stands outside.
-organs:
+bodies:
   Token Holders:    {count: 20000..60000, turnout: 0.05..0.2, each: Token Holder, meets: half-yearly, source: declared}
   Security Council: {seats: 12, each: Council Member, meets: monthly, term: 12 months, rank: 1, source: arbitrum}
   Foundation:       {count: 1, source: arbitrum}

@@ -6,7 +6,7 @@ step:     month
 sources:  sources.bib
 
 # Holders as a roll of a thousand accounts, declared; votes go by shares. The court stands outside: no clause here fills it.
-organs:
+bodies:
   Stockholders:      {count: 1000, turnout: 0.6..0.9, each: Stockholder, meets: yearly, source: declared}
   Board:             {seats: 9, most: 15, each: Director, meets: monthly, term: 36 months, rank: 1, source: [dgcl, declared]}
   Chief Executive:   {seats: 1, term: at pleasure, rank: 1, source: [dgcl, declared]}

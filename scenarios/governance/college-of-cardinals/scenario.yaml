@@ -6,7 +6,7 @@ step:     month
 sources:  sources.bib
 
 # The college at the size that Paul VI set as its ceiling; the real one had 82 members in June 1963 and grew to it (data/training_paul_vi_electorate.csv).
-organs:
+bodies:
   College of Cardinals:
     seats:    120
     each:     Cardinal
@@ -14,13 +14,13 @@ organs:
     turnover: "0.004..0.01 [declared]"
     source:   [romanopontifici1975, ingravescentem1970]
   Pope:
-    seats:       1
-    rank:        1
-    pool:        [College of Cardinals]
-    closed:      yes
-    turnover:    "0.005..0.012 [declared]"
-    heads leave: yes
-    source:      [canonlaw1983, universi1996]
+    seats:                 1
+    rank:                  1
+    pool:                  [College of Cardinals]
+    closed:                yes
+    turnover:              "0.005..0.012 [declared]"
+    faction leaders leave: yes
+    source:                [canonlaw1983, universi1996]
 
 issues:
   Doctrine and discipline: 0 [declared]
@@ -29,21 +29,21 @@ issues:
 people:
   The pope's camp: {holds: [Pope], source: declared}
   The other camp:  {source: declared}
-contenders: {people: [The pope's camp, The other camp], source: declared}
-cadres:     {number: 1200, called: a cardinal, source: declared}
+contenders:            {people: [The pope's camp, The other camp], source: declared}
+other eligible people: {number: 1200, called: a cardinal, source: declared}
 branches:
-  number:   1
-  called:   the Church
-  members:  120
-  leanings: {The pope's camp: 0.2..0.5, The other camp: 0.2..0.5}
-  ties:     0.2..0.8
-  source:   declared
+  number:    1
+  called:    the Church
+  members:   120
+  leanings:  {The pope's camp: 0.2..0.5, The other camp: 0.2..0.5}
+  loyalties: 0.2..0.8
+  source:    declared
 traits:
-  heads:
+  faction leaders:
     prestige:                {base: 0.2..0.6, source: declared}
     competence:              {base: "normal(0, 0.3)", source: declared}
     Doctrine and discipline: {base: "-0.8..0.8", source: declared}
-  cadres:
+  other eligible people:
     prestige:                {base: 0.05..0.3, source: declared}
     competence:              {base: "normal(0, 0.3)", source: declared}
     Doctrine and discipline: {base: "-0.8..0.8", source: declared}
@@ -75,7 +75,7 @@ question:
   holder:        The pope's camp
   decisive body: College of Cardinals
   prize:         Pope
-  headline:      keeps_the_see
+  main outcome:  keeps_the_see
   scope:
     - No real pope or cardinal is simulated. Two camps stand for any two; a leader stands for his camp and does not die with his term.
     - What happened in any one conclave is not asked and not explained here.

@@ -6,7 +6,7 @@ step:     month
 sources:  sources.bib
 
 # Each company is a meeting of a hundred votes; what nobody below is said to hold is dispersed. All figures are declared.
-organs:
+bodies:
   Family Council:          {count: 5, each: Relative, meets: quarterly, source: declared}
   Family Company:          {count: 100, meets: yearly, source: declared}
   Steel Company:           {count: 100, meets: yearly, source: declared}

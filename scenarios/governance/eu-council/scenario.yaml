@@ -6,7 +6,7 @@ step:     month
 sources:  sources.bib
 
 # Governments and citizens stand outside: no clause of the treaties fills a government.
-organs:
+bodies:
   National Governments: {count: 27, source: teu}
   Citizens:             {count: 360000000, turnout: 0.42..0.51, each: Citizen, meets: every 5 years, source: [epelections, declared]}
   Council:              {seats: 27, each: Minister, meets: monthly, term: at pleasure, rank: 2, source: teu}
@@ -22,7 +22,7 @@ clauses:
   TEU.15(2)-voice:     {means: [President of the European Council sits in European Council without a vote, Commission President sits in European Council without a vote], gist: Its President and that of the Commission do not take part in votes., source: [teu, tfeu]}
   TEU.15(5):           {means: [European Council elects President of the European Council by at least 55% of all members, European Council dismisses any President by at least 55% of all members], gist: "By qualified majority, for two and a half years; for an impediment or serious misconduct it may end the term by the same procedure.", source: teu}
   TEU.15(5)-once:      {means: each President serves at most 2 consecutive terms, gist: The term is renewable once., source: teu}
-  TEU.15(6):           {means: President of the European Council sets the agenda of European Council, share: 0.5..0.9, gist: The President chairs it and drives forward its work., source: [teu, declared]}
+  TEU.15(6):           {means: President of the European Council sets the agenda of European Council, followed: 0.5..0.9, gist: The President chairs it and drives forward its work., source: [teu, declared]}
   TEU.16(2):           {means: [National Governments appoint Council, National Governments dismiss any Minister], gist: A representative of each member state at ministerial level., source: teu}
   TEU.16(4):           {means: Council decides policy by at least 55% of all members, gist: "At least 55% of the members, fifteen at least, with at least 65% of the population; a blocking minority must have four.", source: teu}
   TEU.16(9):           {gist: "The presidency of the Council rotates among the member states, by trios for eighteen months.", aside: "a chair that comes round to everyone; no clause can take it", source: [teu, presidency2009]}

@@ -6,7 +6,7 @@ step:     month
 sources:  sources.bib
 
 # President and Senate stand outside: no clause of this act fills them.
-organs:
+bodies:
   President:             {count: 1, source: fra}
   Senate:                {count: 100, meets: monthly, each: Senator, source: fra}
   Governors:             {seats: 7, each: Governor, meets: monthly, term: 168 months, rank: 1, turnover: "0.008..0.02 [declared]", source: fra}

@@ -7,7 +7,7 @@ sources:  sources.bib
 
 # Outside stand the regional user organisations, the managers of country domains, the constituencies of the generic names, the regional address
 # registries, the engineers, and the five who together are the Empowered Community.
-organs:
+bodies:
   At-Large Organizations:  {count: 5, source: icann}
   Country Code Managers:   {count: 170..180, closed: yes, turnout: 0.4..0.8, each: Country Code Manager, meets: yearly, source: declared}
   Constituencies:          {count: 7, source: icann}
@@ -55,7 +55,7 @@ clauses:
   7.12:           {gist: "The body that nominated a director also fills that seat if it falls vacant, for the rest of the term.", aside: "the same electors as for the seat", source: icann}
   7.17:           {means: Board needs a majority of Board, gist: A majority of all directors then in office is a quorum., source: icann}
   8.1:            {means: Board appoints Nominating Chair, gist: "The Board appoints the chair and a chair-elect of the committee, who do not vote.", source: icann}
-  8.1-agenda:     {means: Nominating Chair sets the agenda of Nominating Committee, share: 0.3..0.7, gist: The chair leads its work., source: [icann, declared]}
+  8.1-agenda:     {means: Nominating Chair sets the agenda of Nominating Committee, followed: 0.3..0.7, gist: The chair leads its work., source: [icann, declared]}
   8.2(e):         {means: At-Large Committee elects At-Large Delegates by majority, gist: Five voting delegates are selected by the At-Large Advisory Committee., source: icann}
   8.2(f):         {means: Constituencies appoint Constituency Delegates, gist: "Seven voting delegates are sent by the generic names: registries, registrars, large and small business, intellectual property, service providers and the non-commercial, one each.", source: icann}
   8.2(g):         {means: [Country Council elects Country Delegate by majority, Address Council elects Address Delegate by majority, Engineers appoint Engineering Delegate], gist: "One voting delegate each comes from the council of the country codes, that of the addresses, and the Internet Engineering Task Force.", source: icann}

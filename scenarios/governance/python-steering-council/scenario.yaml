@@ -9,7 +9,7 @@ attributes:
   employer: []
 
 # The roll of the elections for 2019 to 2026: 82 to 106 voters, of whom 0.70 to 0.81 voted (data/python_council_elections.csv).
-organs:
+bodies:
   Core Team:        {count: 82..106, turnout: 0.7..0.81, each: Core Developer, meets: yearly, source: elections}
   Steering Council: {seats: 5, each: Council Member, meets: monthly, term: until next Core Team, rank: 1, source: pep13}
   Returns Officer:  {seats: 1, term: until next Core Team, source: pep13}

@@ -6,7 +6,7 @@ step:     month
 sources:  sources.bib
 
 # A membership of ordinary size, declared; the law has none. The court stands outside: no clause here fills it.
-organs:
+bodies:
   Members:     {count: 80..200, turnout: 0.2..0.4, each: Member, meets: yearly, source: declared}
   Board:       {seats: 5, each: Director, meets: monthly, term: until next Members, rank: 1, turnover: "0.005..0.02 [declared]", source: [bgb, declared]}
   Local Court: {count: 1, source: bgb}

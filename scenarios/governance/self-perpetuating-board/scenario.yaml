@@ -3,11 +3,11 @@ about:    Can a chair who proposes the names gain control of a board that nobody
 from:     2020-01-01
 until:    2029-12-31
 step:     month
-organs:
+bodies:
   Board:    {seats: 9, each: Trustee, meets: quarterly, term: 36 months, rank: 2, turnover: "0.005..0.02 [declared]", source: declared}
   Chair:    {office of: Board, term: until next Board, source: declared}
   Director: {seats: 1, rank: 1, pool: [Board], source: declared}
-cadres: {number: 120, called: an outsider, source: declared}
+other eligible people: {number: 120, called: an outsider, source: declared}
 issues:
   Spending: 0 [declared]
 people:
@@ -16,16 +16,16 @@ people:
   Third trustee:  {holds: [Board], source: declared}
 contenders: {people: [First trustee, Second trustee, Third trustee], source: declared}
 traits:
-  heads:
+  faction leaders:
     prestige:   {base: "0.2..0.8", source: declared}
     competence: {base: "normal(0, 0.3)", source: declared}
     Spending:   {base: "-0.8..0.8", source: declared}
-  cadres:
+  other eligible people:
     prestige:   {base: "0.05..0.3", source: declared}
     competence: {base: "normal(0, 0.3)", source: declared}
     Spending:   {base: "-0.8..0.8", source: declared}
 clauses:
-  B1: {means: "Board coopts Board by majority, from the slate of Chair", slate share: 0.3..0.9, says: "The trustees shall fill any place on the board by co-option, from names put forward by the chair.", source: declared}
+  B1: {means: "Board coopts Board by majority, from the slate of Chair", slate followed: 0.3..0.9, says: "The trustees shall fill any place on the board by co-option, from names put forward by the chair.", source: declared}
   B2: Board elects Chair by majority, from Board [declared]
   B3: Board dismisses any Trustee by two thirds [declared]
   B4: Chair sets the agenda of Board [declared]
@@ -43,7 +43,7 @@ question:
   holder:        First trustee
   decisive body: Board
   prize:         Board
-  headline:      rules
+  main outcome:  rules
   fall:          leaves
   scope:         [These rules are invented and describe no real foundation.]
 factors:

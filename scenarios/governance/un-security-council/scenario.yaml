@@ -10,7 +10,7 @@ attributes:
   region:      []
   nationality: []
 
-organs:
+bodies:
   General Assembly:  {count: 193, closed: yes, turnout: 0.95..1, each: Member State, meets: yearly, source: [charter, declared]}
   Permanent Members: {count: 5, each: Permanent Member, source: charter}
   Elected Members:   {seats: 10, each: Elected Member, term: 24 months, rank: 2, source: charter}
@@ -29,11 +29,11 @@ clauses:
   27(3):         {means: Permanent Members veto decisions of Security Council, gist: "On all other matters the nine must include the concurring votes of the permanent members. One of them is enough to stop it.", source: charter}
   28(1):         {gist: The Council is so organized as to be able to function continuously; each member has a representative at the seat of the organization., aside: "no quorum: nine votes are needed however many attend", source: charter}
   30:            {gist: "The Council adopts its own rules, including the method of selecting its President; the presidency passes each month in English alphabetical order (rule 18).", aside: "a chair that comes round to everyone; no clause can take it", source: [charter, scrules]}
-  97:            {means: "General Assembly elects Secretary-General by majority, from the slate of Security Council", slate share: 0.9..1, gist: "Appointed by the Assembly upon the recommendation of the Council, which sends one name.", source: [charter, ga11, declared]}
-  97-agenda:     {means: Secretary-General sets the agenda of Security Council, share: 0..0.2, gist: "The provisional agenda is drawn up by the Secretary-General and approved by the President (rule 7). The Secretary-General may bring any threat to peace before the Council (99).", source: [charter, scrules, declared]}
+  97:            {means: "General Assembly elects Secretary-General by majority, from the slate of Security Council", slate followed: 0.9..1, gist: "Appointed by the Assembly upon the recommendation of the Council, which sends one name.", source: [charter, ga11, declared]}
+  97-agenda:     {means: Secretary-General sets the agenda of Security Council, followed: 0..0.2, gist: "The provisional agenda is drawn up by the Secretary-General and approved by the President (rule 7). The Secretary-General may bring any threat to peace before the Council (99).", source: [charter, scrules, declared]}
   108:           {means: "General Assembly amends these by-laws by two thirds of all members, until Permanent Members confirm", gist: "Amendments are adopted by two thirds of the members and come into force when ratified by two thirds of them, all permanent members included.", source: charter}
   ICJ.3:         {means: "at most 1/15 of Court shares a nationality, fewest votes gives way", gist: No two of the fifteen may be nationals of the same state., source: statute}
-  ICJ.4:         {means: "General Assembly elects Court by majority of all members, from the slate of Security Council", slate share: 0.4..0.6, gist: "Judges are elected by Assembly and Council, each voting by itself; who has an absolute majority in both is elected (8, 10).", source: [statute, declared]}
+  ICJ.4:         {means: "General Assembly elects Court by majority of all members, from the slate of Security Council", slate followed: 0.4..0.6, gist: "Judges are elected by Assembly and Council, each voting by itself; who has an absolute majority in both is elected (8, 10).", source: [statute, declared]}
   ICJ.13:        {means: one third of Court retires at each General Assembly, gist: "For nine years; the terms of five of the fifteen end every three years.", source: [statute, declared]}
   ICJ.18:        {means: "Court expels any Judge by at least 14/15 of all members, for cause", gist: "No member of the Court can be dismissed unless, in the unanimous opinion of the others, that member has ceased to fulfil the conditions.", source: statute}
 

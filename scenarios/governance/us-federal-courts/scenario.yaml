@@ -5,7 +5,7 @@ until:    2065-01-19
 step:     month
 sources:  sources.bib
 
-organs:
+bodies:
   Voters:            {count: 155000000, turnout: 0.6..0.67, each: Voter, meets: every 4 years, source: declared}
   President:         {seats: 1, term: until next Voters, rank: 2, source: constitution}
   Vice President:    {seats: 1, term: until next Voters, rank: 1, source: constitution}

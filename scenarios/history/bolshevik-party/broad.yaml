@@ -3,7 +3,7 @@ scenario: The Bolshevik party to the end of 1930, with Rykov and Tomsky among th
 based on: scenario.yaml
 until:    1930-12-31
 
-organs:
+bodies:
   Party Congress:
     seats: {1930-06-26: 1268}
     meets: {dates: [1923-04-17, 1924-05-23, 1925-12-18, 1927-12-02, 1930-06-26]}

@@ -11,29 +11,29 @@ facts:
 phrasebook:
 notes:
 
-organs:
+bodies:
   Central Committee: {meets: monthly, turnover: 0}
   # Lenin's seat waits for Bukharin.
   Politburo: {seats: {1924-01-22: 6, 1924-06-01: 7}, turnover: 0}
 
 traits:
-  heads:
+  faction leaders:
     capacity: {base: 1}
 
 branches:
-  leanings: {Lenin: 0.1, Trotsky: 0.08..0.12, Stalin: 0.1..0.16, Zinoviev: 0.12..0.16, Kamenev: 0.05..0.08, Bukharin: 0.06..0.1, Pyatakov: 0, Rykov: 0.04..0.06, Tomsky: 0.04..0.06}
-  ties:     0.16..0.22
+  leanings:  {Lenin: 0.1, Trotsky: 0.08..0.12, Stalin: 0.1..0.16, Zinoviev: 0.12..0.16, Kamenev: 0.05..0.08, Bukharin: 0.06..0.1, Pyatakov: 0, Rykov: 0.04..0.06, Tomsky: 0.04..0.06}
+  loyalties: 0.16..0.22
 
 # Members of the Central Committee of 1923 or 1924 whom the scenario leaves without a name.
 people:
   Yevdokimov: {source: party-rosters}
-  Zalutsky: {source: party-rosters}
+  Zalutsky:   {source: party-rosters}
   Kharitonov: {source: party-rosters}
-  Lashevich: {source: party-rosters}
-  Uglanov: {source: party-rosters}
-  Ukhanov: {source: party-rosters}
-  Tsyurupa: {source: party-rosters}
-  Kviring: {source: party-rosters}
+  Lashevich:  {source: party-rosters}
+  Uglanov:    {source: party-rosters}
+  Ukhanov:    {source: party-rosters}
+  Tsyurupa:   {source: party-rosters}
+  Kviring:    {source: party-rosters}
   Kaganovich: {source: party-rosters}
 
 # The sides that these people took in the 1920s. Model-labelled, with hindsight.
@@ -92,7 +92,7 @@ loyalties:
 # Somebody has to move Stalin's removal: the Testament forces no vote.
 documents:
   the Letter:
-    harms: {Stalin: 0.5..0.8}
+    harms:     {Stalin: 0.5..0.8}
     audiences: [Central Committee, Party Congress]
     asks to remove:
     against holder:
@@ -100,11 +100,11 @@ documents:
 # The office writes the whole list for the Central Committee, and shares it with the other leaders by their delegates.
 # Every vote is taken by majority, in the body that the board shows, and in the month for which it is called.
 clauses:
-  C1:  {share: 0.9}
-  C2:  {slate share: 1}
-  C3:  {slate share: 0}
-  C8:  {share: 0.8}
-  C12: {share: 0}
+  C1:  {followed: 0.9}
+  C2:  {slate followed: 1}
+  C3:  {slate followed: 0}
+  C8:  {followed: 0.8}
+  C12: {followed: 0}
   C13: Central Committee dismisses Politburo, Politburo Candidates by majority [declared]
   C14: Central Committee dismisses Central Committee by majority [declared]
   C15: Central Committee expels Central Committee by majority [declared]

@@ -3,7 +3,7 @@ scenario: The party of Khrushchev from the real seats of June 1953, to his fall 
 based on: recorded.yaml
 until:    1964-10-31
 
-organs:
+bodies:
   Party Congress:       {meets: {dates: [1956-02-25, 1961-10-31]}}
   Central Committee:    {seats: {1961-10-31: 175}}
   Committee Candidates: {seats: {1961-10-31: 155}}

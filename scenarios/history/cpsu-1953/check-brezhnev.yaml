@@ -8,7 +8,7 @@ until:    1977-12-31
 tables:   {people: check-brezhnev.people.csv, record: }
 
 # Sizes and dates after 1961 are from memory.
-organs:
+bodies:
   Party Congress:       {meets: {dates: [1966-04-08, 1971-04-09, 1976-03-05]}, source: declared}
   Central Committee:    {seats: {1953-03-14: , 1956-02-25: , 1964-11-17: 175, 1966-04-08: 195, 1971-04-09: 241, 1976-03-05: 287}, source: declared}
   Committee Candidates: {seats: 155}
@@ -29,13 +29,13 @@ branches:
 
 issues: {Thaw: , Regions or ministries: }
 traits:
-  heads:  {Consumer goods before heavy industry: {base: "normal(0, 0.4) within -1..1", plus: , source: declared}, Thaw: , Regions or ministries: }
-  cadres: {Thaw: , Regions or ministries: }
+  faction leaders:       {Consumer goods before heavy industry: {base: "normal(0, 0.4) within -1..1", plus: , source: declared}, Thaw: , Regions or ministries: }
+  other eligible people: {Thaw: , Regions or ministries: }
 
 # The procedure of June 1957 was not used again.
 clauses: {presidium.first: , appeal: , reform: }
 
-question: {text: "Does Brezhnev keep his post?", holder: Brezhnev, headline: heads, branch: , rivals: , scope: }
+question: {text: "Does Brezhnev keep his post?", holder: Brezhnev, main outcome: heads, branch: , rivals: , scope: }
 
 people:
 loyalties:

@@ -4,8 +4,8 @@ based on: recorded.yaml
 
 issues: {Thaw: , Regions or ministries: }
 traits:
-  heads:  {Consumer goods before heavy industry: {base: "normal(0, 0.4) within -1..1", plus: , source: declared}, Thaw: , Regions or ministries: }
-  cadres: {Thaw: , Regions or ministries: }
+  faction leaders:       {Consumer goods before heavy industry: {base: "normal(0, 0.4) within -1..1", plus: , source: declared}, Thaw: , Regions or ministries: }
+  other eligible people: {Thaw: , Regions or ministries: }
 clauses: {reform: }
 loyalties:
 events: {1953-06-17: , 1955-05-26: , 1955-05-27: , 1956-02-25: , 1956-11-04: , 1957-02-13: }

@@ -5,7 +5,7 @@ based on: scenario.yaml
 tables:   {people: recorded.people.csv}
 
 # The Rules asked for a plenum every six months. With about twenty in these six years, a quarterly one is nearer; that count is from memory.
-organs:
+bodies:
   Central Committee: {meets: quarterly, starts full: yes, source: [rules1952, committees, declared]}
   # All five of its first members sat in the Presidium, as did every premier.
   Government: {pool: [Presidium]}
@@ -26,11 +26,11 @@ issues:
 
 # The ends of each issue are what the leaders argued for, so each stands near one. README.md has the source of each view.
 traits:
-  heads:
+  faction leaders:
     Consumer goods before heavy industry: {base: -0.05..0.05, plus: {for_consumers: 0.7..0.95}, source: [russia-history, siegelbaum, deutscher1957]}
     Thaw:                  {base: -0.05..0.05, plus: {for_thaw: 0.7..0.95}, source: [plenum1955, deutscher1957]}
     Regions or ministries: {base: -0.05..0.05, plus: {for_regions: 0.7..0.95}, source: [crisis1957, siegelbaum]}
-  cadres:
+  other eligible people:
     Thaw:                  {base: "normal(0, 0.4) within -1..1", source: declared}
     Regions or ministries: {base: "normal(0, 0.4) within -1..1", source: declared}
 
@@ -53,7 +53,7 @@ clauses:
   factions:         {means: Party Congress forbids factions, gist: The losers of June 1957 were charged with factional methods., source: decree1957}
   censure:          {means: Central Committee censures Central Committee, source: events}
   deviations:       {means: Central Committee condemns deviations, source: declared}
-  press:            {means: Secretariat publishes for Regional Secretaries, share: 0.2..0.8, source: pravda-1955}
+  press:            {means: Secretariat publishes for Regional Secretaries, followed: 0.2..0.8, source: pravda-1955}
   committee.recall: {means: Central Committee dismisses Central Committee by two thirds, source: case-notes}
   presidium.posts:  {means: "those who leave Presidium also leave Secretariat, Government, Premier", source: declared}
   committee.posts:  {means: "those who leave Central Committee also leave Presidium, Presidium Candidates, Secretariat, Government, Premier", source: declared}

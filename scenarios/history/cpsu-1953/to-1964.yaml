@@ -3,7 +3,7 @@ scenario: The party of Khrushchev, to his fall in 1964
 based on: scenario.yaml
 until:    1964-10-31
 
-organs:
+bodies:
   Party Congress:       {meets: {dates: [1956-02-25, 1961-10-31]}}
   Central Committee:    {seats: {1961-10-31: 175}}
   Committee Candidates: {seats: {1961-10-31: 155}}

@@ -3,15 +3,15 @@ about:    How often does a majority of nine jurors reject an unfounded charge, i
 from:     2000-01-01
 until:    2000-03-31
 step:     month
-organs:
+bodies:
   Jury:   {seats: 9, rank: 0.5, source: declared}
   Clerk:  {seats: 1, rank: 0.1, source: declared}
   Warden: {seats: 1, rank: 1, source: declared}
 people:
   Accused: {holds: [Warden], source: declared}
   Keeper:  {holds: [Clerk], source: declared}
-contenders: {people: [Accused], source: declared}
-cadres:     {number: 60, called: a juror, source: declared}
+contenders:            {people: [Accused], source: declared}
+other eligible people: {number: 60, called: a juror, source: declared}
 documents:
   the Charge: {asks to remove: Warden, audiences: [Jury], source: declared}
 behaviour:

@@ -3,7 +3,7 @@ about:    How does a small lead at the bottom grow through two layers of majorit
 from:     2000-01-01
 until:    2000-06-30
 step:     month
-organs:
+bodies:
   Members:     {seats: 60, source: declared}
   Cell One:    {seats: 3, rank: 0.25, pool: [Members], closed: yes, source: declared}
   Cell Two:    {seats: 3, rank: 0.25, pool: [Members], closed: yes, source: declared}
@@ -18,8 +18,8 @@ organs:
 people:
   Red:  {holds: [Red House], source: declared}
   Blue: {holds: [Blue House], source: declared}
-contenders: {people: [Red, Blue], source: declared}
-cadres:     {number: 200, called: a member, source: declared}
+contenders:            {people: [Red, Blue], source: declared}
+other eligible people: {number: 200, called: a member, source: declared}
 behaviour:
   - those placed owe their patron
   - voters favour the clients of those they follow
@@ -29,9 +29,9 @@ priors:
   b_loy: 60 [declared]
   delta: 0 [declared]
 clauses:
-  1:  {means: Red House appoints Cell One, share: 0.6, otherwise: Blue House appoints Cell One, source: declared}
-  2:  {means: Red House appoints Cell Two, share: 0.6, otherwise: Blue House appoints Cell Two, source: declared}
-  3:  {means: Red House appoints Cell Three, share: 0.6, otherwise: Blue House appoints Cell Three, source: declared}
+  1:  {means: Red House appoints Cell One, followed: 0.6, otherwise: Blue House appoints Cell One, source: declared}
+  2:  {means: Red House appoints Cell Two, followed: 0.6, otherwise: Blue House appoints Cell Two, source: declared}
+  3:  {means: Red House appoints Cell Three, followed: 0.6, otherwise: Blue House appoints Cell Three, source: declared}
   4:  Cell One elects Elder One by majority [declared]
   5:  Cell Two elects Elder Two by majority [declared]
   6:  Cell Three elects Elder Three by majority [declared]

@@ -3,7 +3,7 @@ about:    How often does each of five equally eligible people preside if the cha
 from:     2000-01-01
 until:    2000-12-31
 step:     month
-organs:
+bodies:
   Assembly: {seats: 5, rank: 0.5, source: declared}
   Chair:    {seats: 1, rank: 1, pool: [Assembly], closed: yes, source: declared}
 people:

@@ -3,7 +3,7 @@ about:    If every vacancy is filled by the choice of one member drawn by lot, w
 from:     2000-01-01
 until:    2079-12-31
 step:     month
-organs:
+bodies:
   Board:  {seats: 6, rank: 1, turnover: "0.03 [declared]", source: declared}
   Teller: {office of: Board, term: 1 month, pool: [Board], closed: yes, source: declared}
 people:
@@ -15,9 +15,9 @@ people:
   Fourth member: {holds: [Board], source: declared}
   Fifth member:  {holds: [Board], source: declared}
   Sixth member:  {holds: [Board], source: declared}
-contenders: {people: [Red, Blue], source: declared}
-cadres:     {number: 6000, called: an outsider, source: declared}
-ties:
+contenders:            {people: [Red, Blue], source: declared}
+other eligible people: {number: 6000, called: an outsider, source: declared}
+loyalties:
   - {from: First member, to: Red, strength: 1, source: declared}
   - {from: Second member, to: Red, strength: 1, source: declared}
   - {from: Third member, to: Blue, strength: 1, source: declared}
