@@ -108,7 +108,7 @@ internal sealed class RunCommand(Terminal terminal)
                 ImmutableArray<ResultAssertion> assertions = [.. (parse.GetValue(assert) ?? []).Select(ResultAssertion.Read)];
                 var scenario = order.Source.Scenario;
                 var changed = StudyInput.Amend(scenario, ScenarioFile.Change(scenario, order.With, order.Set), terminal.Say);
-                terminal.SayAll(changed.SettingsWithoutEffect);
+                terminal.SayAll(RetiredParameters.NoticesFor(changed));
                 ResultAssertion.Know(
                     assertions,
                     [

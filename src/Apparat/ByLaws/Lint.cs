@@ -82,7 +82,7 @@ public static class Lint
         {
             Lines = read.Lines,
             Alerts = [.. DocumentAlerts.Of(scenario), .. alerts ?? []],
-            SettingsWithoutEffect = [.. scenario.SettingsWithoutEffect],
+            SettingsWithoutEffect = [.. RetiredParameters.NoticesFor(scenario)],
             NotPlayed = NotPlayed.In(scenario),
             Scenario = scenario,
             Source = source,

@@ -42,9 +42,13 @@ public static class Verify
         var order = ResultFolder.Reading(folder, ResultFolder.Plan, plan => RunOrder.Read(folder, plan));
         var made = ResultFolder.ReadJson(folder, ResultFolder.Provenance);
         var changes = order.Changes();
-        var kept = ResultFolder.ReadJson(folder, ResultFolder.Columns);
-        var columns = ResultFolder.Reading(folder, ResultFolder.Columns, ResultColumns.Of(order, changes).NamedAs);
-        var check = new ResultTableVerifier(folder, columns, isReworded: Other(made) is not null);
+        var retired = ResultFolder.Reading(folder, ResultFolder.Columns, json => new ColumnsOfRetiredParameters(
+            json,
+            order.Source.Scenario
+        ));
+        var kept = retired.OtherColumns;
+        var columns = ResultColumns.Of(order, changes).NamedAs(kept);
+        var check = new ResultTableVerifier(folder, columns, retired, isReworded: Other(made) is not null);
         var complete = ResultFolder.Reading(folder, ResultFolder.Provenance, p => p["is_complete"]!.GetValue<bool>());
         var stated = ResultFolder.Reading(folder, ResultFolder.Provenance, p => Fingerprint.Parse(p["fingerprint"]!.GetValue<string>()));
         // Where a run was cancelled or stopped at its precision, the table says which runs there are.

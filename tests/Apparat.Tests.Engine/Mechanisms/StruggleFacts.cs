@@ -176,10 +176,11 @@ public sealed class StruggleFacts
     [InlineData("graduated")]
     public void A_retired_switch_is_read_changes_no_run_and_says_so(string name)
     {
-        var off = Party.Set(name, 0);
+        var off = new SetParameter(name, new Fixed(0)).Apply(Party);
 
+        Assert.DoesNotContain(off.Parameters, parameter => parameter.Name == name);
         Assert.Equal(Runs(Party).Select(run => run.Fingerprint), Runs(off).Select(run => run.Fingerprint));
-        Assert.StartsWith($"{name} has no effect", Assert.Single(off.SettingsWithoutEffect), StringComparison.Ordinal);
+        Assert.StartsWith($"{name} has no effect", Assert.Single(RetiredParameters.NoticesFor(off)), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -158,7 +158,7 @@ public sealed class CardsFacts : AtTheConsole
         await Run("cards", small, "--runs", Runs, "--out", Path("t.json"), "--html", Path("a.html"));
         File.WriteAllText(
             small,
-            File.ReadAllText(small).Replace("slate share: 0.3..0.9", "slate share: 0.3..0.4", StringComparison.Ordinal)
+            File.ReadAllText(small).Replace("slate followed: 0.3..0.9", "slate followed: 0.3..0.4", StringComparison.Ordinal)
         );
 
         var said = await Run("cards", small, "--table", Path("t.json"), "--html", Path("b.html"));

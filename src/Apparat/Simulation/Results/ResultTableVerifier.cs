@@ -5,8 +5,11 @@ namespace Apparat;
 /// <summary>Compares rows, as they are played, with those in the files of a folder: Parquet cell by cell, CSV line by line.</summary>
 /// <param name="folder">The result folder.</param>
 /// <param name="columns">Its tables.</param>
+/// <param name="retired">Its further columns, which only have to agree between its two files.</param>
 /// <param name="isReworded">True if another version wrote it. Sentences for people then only have to agree between its two files.</param>
-internal sealed class ResultTableVerifier(string folder, ResultColumns columns, bool isReworded) : IResultRowSink, IAsyncDisposable
+internal sealed class ResultTableVerifier(string folder, ResultColumns columns, ColumnsOfRetiredParameters retired, bool isReworded)
+    : IResultRowSink,
+        IAsyncDisposable
 {
     private const int Told = 10;
     private readonly Dictionary<string, SavedRowReader> _open = [];
@@ -31,7 +34,8 @@ internal sealed class ResultTableVerifier(string folder, ResultColumns columns, 
                 Compare(table, rows, row, files.Rows, files.Row);
             else
                 Differs($"{table}.parquet: {Where(rows, row)} is missing");
-            var (expected, at) = isThere && isReworded ? (files.Rows, files.Row) : (rows, row);
+            var followsParquet = isThere && (isReworded || files.Rows.Columns.Length > rows.Columns.Length);
+            var (expected, at) = followsParquet ? (files.Rows, files.Row) : (rows, row);
             CompareLine(table, expected, at, await files.Csv.ReadLineAsync().ConfigureAwait(false));
         }
     }
@@ -62,14 +66,15 @@ internal sealed class ResultTableVerifier(string folder, ResultColumns columns, 
         {
             if (isReworded && table == ResultColumns.Acts && played.Columns[c].Name == ResultColumns.Sentence)
                 continue;
+            var stored = retired.StoredPlaceOf(table, c);
             var same =
                 played.Columns[c].Type == ColumnType.Text
-                    ? played.Text(c, row) == kept.Text(c, at)
-                    : BitConverter.DoubleToInt64Bits(played.Number(c, row)) == BitConverter.DoubleToInt64Bits(kept.Number(c, at))
-                        || (double.IsNaN(played.Number(c, row)) && double.IsNaN(kept.Number(c, at)));
+                    ? played.Text(c, row) == kept.Text(stored, at)
+                    : BitConverter.DoubleToInt64Bits(played.Number(c, row)) == BitConverter.DoubleToInt64Bits(kept.Number(stored, at))
+                        || (double.IsNaN(played.Number(c, row)) && double.IsNaN(kept.Number(stored, at)));
             if (!same)
                 Differs(
-                    $"{table}.parquet: {Where(played, row)}, {played.Columns[c].Name} is {Cell(kept, c, at)} in the folder but {Cell(played, c, row)} when repeated"
+                    $"{table}.parquet: {Where(played, row)}, {played.Columns[c].Name} is {Cell(kept, stored, at)} in the folder but {Cell(played, c, row)} when repeated"
                 );
         }
     }
@@ -106,10 +111,11 @@ internal sealed class ResultTableVerifier(string folder, ResultColumns columns, 
             throw new ResultException($"{csv} is missing: this results folder is incomplete.", damaged: true);
         var reader = new StreamReader(csv, new UTF8Encoding(false));
         var heading = await reader.ReadLineAsync().ConfigureAwait(false);
-        if (heading != string.Join(',', columns.Tables[table].Select(c => c.Name)))
+        var stored = retired.AddTo(table, columns.Tables[table]);
+        if (heading != string.Join(',', stored.Select(c => c.Name)))
             Differs($"{table}.csv: its heading is not that of columns.json");
         return _open[table] = new SavedRowReader(
-            ParquetTable.Read(Path.Combine(folder, $"{table}.parquet"), columns.Tables[table]).GetAsyncEnumerator(),
+            ParquetTable.Read(Path.Combine(folder, $"{table}.parquet"), stored).GetAsyncEnumerator(),
             reader
         );
     }

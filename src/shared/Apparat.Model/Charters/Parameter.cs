@@ -19,9 +19,6 @@ public sealed record Parameter(string Name, Distribution Prior, string Unit, str
     /// <summary>What it comes to over a turn that is not a month: declared here once, so that no word scales by hand.</summary>
     public Accrual Accrues { get; init; } = Accrual.None;
 
-    /// <summary>What is said to anyone who sets it although it has no effect any more; null if it has one.</summary>
-    public string? NoEffect { get; init; }
-
     /// <summary>The share of a provision that always decides.</summary>
     public static Parameter One { get; } = Share("one", new Fixed(1), "declared");
 

@@ -79,13 +79,6 @@ public sealed record Constants : Word
             "declared"
         );
 
-    /// <summary>Has no effect: everything is brought up to date every turn. Kept for scenarios that set it.</summary>
-    public Parameter SlowStep { get; init; } =
-        new("slow_step", new Fixed(0), "months", "has no effect: everything is brought up to date every turn", "declared")
-        {
-            NoEffect = "slow_step has no effect: everything is brought up to date every turn. You can remove it.",
-        };
-
     /// <summary>
     /// How much chance there is in what the rivals of the person asked about choose to move; at 0 each makes their best move.
     /// </summary>
@@ -102,13 +95,6 @@ public sealed record Constants : Word
             "declared"
         );
 
-    /// <summary>Has no effect: every motion is chosen by its expected gain. Kept for scenarios that set it.</summary>
-    public Parameter Foresight { get; init; } =
-        new("foresight", new Fixed(1), "1 or 0", "has no effect: every motion is chosen by its expected gain", "declared")
-        {
-            NoEffect = "foresight has no effect: every motion is chosen by its expected gain. You can remove it.",
-        };
-
     /// <summary>Whether a ruling alliance shares the list for a congress.</summary>
     public Parameter SharedList { get; init; } =
         new("shared_list", new Fixed(1), "1 or 0", "whether a ruling alliance shares the list for a congress", "declared");
@@ -124,13 +110,6 @@ public sealed record Constants : Word
     /// <summary>Whether contenders keep their view of each other until something changes.</summary>
     public Parameter Steady { get; init; } =
         new("steady", new Fixed(1), "1 or 0", "whether contenders keep their view of each other until something changes", "declared");
-
-    /// <summary>Has no effect: no sanction has to come first. Kept for scenarios that set it.</summary>
-    public Parameter Graduated { get; init; } =
-        new("graduated", new Fixed(1), "1 or 0", "has no effect: no sanction has to come first", "declared")
-        {
-            NoEffect = "graduated has no effect: no sanction has to come first. Use b_step for the reluctance to skip one.",
-        };
 
     /// <summary>Whether clients leave motions to their patron, who waits for the right meeting.</summary>
     public Parameter LeadersMove { get; init; } =

@@ -105,10 +105,6 @@ public sealed record Scenario
     /// <summary>What a class needs beside the cards.</summary>
     public Lesson Lesson { get; init; } = new();
 
-    /// <summary>What is to be said of settings that have no effect.</summary>
-    public IEnumerable<string> SettingsWithoutEffect =>
-        Parameters.Where(p => Settings.ContainsKey(p.Name)).Select(p => p.NoEffect).OfType<string>();
-
     /// <summary>Priors that replace those of the words, by parameter name.</summary>
     public ImmutableDictionary<string, Setting> Settings { get; init; } = ImmutableDictionary<string, Setting>.Empty;
 

@@ -270,8 +270,9 @@ internal sealed class AmendmentReader
     private SetParameter? Parameter(string name, string value, Node? node)
     {
         var known = _scenario.Parameters.Select(p => p.Name).Concat(_brought).ToList();
-        name = ChangeNameResolver.Known(name.Trim(), known);
-        if (!known.Contains(name))
+        List<string> accepted = [.. known, .. RetiredParameters.NamesIn(_scenario)];
+        name = ChangeNameResolver.Known(name.Trim(), accepted);
+        if (!accepted.Contains(name))
         {
             _terms.Unknown("parameter", name, known, node);
             return null;

@@ -256,13 +256,13 @@ internal sealed class ScenarioReader(Lexicon lexicon)
             return [];
         var settings = ImmutableDictionary.CreateBuilder<string, Setting>();
         var known = scenario.Parameters.Select(p => p.Name).ToList();
-        var noEffect = scenario.Parameters.Where(p => p.NoEffect is not null).ToDictionary(p => p.Name, p => p.NoEffect!);
+        var retired = RetiredParameters.NamesIn(scenario).ToList();
         var inherited = context.Entries(shipped, "priors").Where(prior => known.Contains(prior.Key.Text));
         foreach (var (key, value) in inherited.Concat(context.Entries(own, "priors")))
         {
-            if (noEffect.TryGetValue(key.Text, out var said))
-                context.Diagnostics.Note("APP620", key.Span, said);
-            if (!known.Contains(key.Text))
+            if (retired.Contains(key.Text))
+                context.Diagnostics.Note("APP620", key.Span, RetiredParameters.NoticeOf(key.Text));
+            if (!known.Contains(key.Text) && !retired.Contains(key.Text))
                 context.Unknown(key, "parameter", key.Text, known);
             else if (context.Prior(value, $"The prior of {key.Text}") is { } prior)
                 settings[key.Text] = new Setting(prior.Prior, context.Keep($"the prior of {key.Text}", key.Span, prior.Source));
