@@ -38,7 +38,7 @@ runs:
       shell: bash
       run: |
         cd "$GITHUB_ACTION_PATH"
-        dotnet pack src/Apparat.Cli -c Release -p:WithSite=false -p:Portable=true -o "$RUNNER_TEMP/apparat-package"
+        dotnet pack src/doors/Apparat.Cli -c Release -p:WithSite=false -p:Portable=true -o "$RUNNER_TEMP/apparat-package"
         dotnet tool install Apparat.Cli --tool-path "$RUNNER_TEMP/apparat" --source "$RUNNER_TEMP/apparat-package"
     # Saved now, because findings fail the job, and a failed job saves nothing at its end.
     - uses: actions/cache/save@v5

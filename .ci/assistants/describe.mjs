@@ -15,7 +15,7 @@ const read = (file) => JSON.parse(fs.readFileSync(file, "utf8"));
 function manifest(platform) {
   const system = { win: "win32", osx: "darwin", linux: "linux" }[platform.split("-")[0]];
   const program = system === "win32" ? "apparat.exe" : "apparat";
-  const tools = read(new URL("../../src/Apparat.Cli/Tools/Assisting/Texts/tools.json", import.meta.url));
+  const tools = read(new URL("../../src/doors/Apparat.Cli/Tools/Assisting/Texts/tools.json", import.meta.url));
   return {
     manifest_version: "0.3",
     name: "apparat",

@@ -24,7 +24,7 @@ jobs:
         with:
           node-version: 26
       - name: Check that the tag names this version
-        run: test "$GITHUB_REF_NAME" = "v$(dotnet msbuild src/Apparat.Cli -getProperty:Version)"
+        run: test "$GITHUB_REF_NAME" = "v$(dotnet msbuild src/doors/Apparat.Cli -getProperty:Version)"
       - name: Get the schema of server.json
         run: curl -fsSL https://static.modelcontextprotocol.io/schemas/2025-12-11/server.schema.json -o "$RUNNER_TEMP/server.schema.json"
       - id: pages

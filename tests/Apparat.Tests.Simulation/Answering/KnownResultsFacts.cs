@@ -100,7 +100,7 @@ public sealed class KnownResultsFacts : AtTheConsole
 
         var (known, fresh) = (await Explained(copy, "--json"), await Explained(copy, "--json", "--fresh"));
 
-        Assert.StartsWith(PrecomputedResults.Origin, known.Error, StringComparison.Ordinal);
+        Assert.StartsWith(SimulationResults.WereSaved, known.Error, StringComparison.Ordinal);
         Assert.Contains("; 0 of them were already stored.", fresh.Error, StringComparison.Ordinal);
         Assert.Equal(Figures(fresh), Figures(known));
 
@@ -126,7 +126,7 @@ public sealed class KnownResultsFacts : AtTheConsole
         var said = await Explained(copy, "--runs", "12");
 
         Assert.StartsWith(Stale, said.Error, StringComparison.Ordinal);
-        Assert.DoesNotContain(PrecomputedResults.Origin, said.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain(SimulationResults.WereSaved, said.Error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -21,7 +21,7 @@ public sealed partial class OpeningFacts : AtTheConsole
         Assert.InRange(Figure().Count(said.Out), 1, 20);
         Assert.InRange(said.Out.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length, 400, 879);
         Assert.Equal(
-            [PrecomputedResults.Origin, $"To run it again: apparat explain {name} --fresh", "The page,"],
+            [SimulationResults.WereSaved, $"To run it again: apparat explain {name} --fresh", "The page,"],
             said.Error.TrimEnd().Split('\n').Select((line, i) => i < 2 ? line : line[..(line.IndexOf(',') + 1)])
         );
     }

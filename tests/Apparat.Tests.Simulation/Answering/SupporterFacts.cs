@@ -153,7 +153,7 @@ public sealed class SupporterFacts : AtTheConsole
         {
             var said = await Run(["explain", copy, "--html", Path(page), .. options]);
             var charts = (await File.ReadAllTextAsync(Path(page))).Split("<figure class=\"supporters\">")[1].Split("</figure>")[0];
-            return (said.Error.Contains(PrecomputedResults.Origin, StringComparison.Ordinal), charts);
+            return (said.Error.Contains(SimulationResults.WereSaved, StringComparison.Ordinal), charts);
         }
     }
 

@@ -99,9 +99,9 @@ public sealed class CardsFacts : AtTheConsole
         var edited = await Run(asked);
 
         Assert.Equal(simulated.Out, saved.Out);
-        Assert.Contains(PrecomputedResults.Origin, saved.Error, StringComparison.Ordinal);
+        Assert.Contains(SimulationResults.WereSaved, saved.Error, StringComparison.Ordinal);
         Assert.All([fresh, ofOtherSeed, edited], said =>
-            Assert.DoesNotContain(PrecomputedResults.Origin, said.Error, StringComparison.Ordinal)
+            Assert.DoesNotContain(SimulationResults.WereSaved, said.Error, StringComparison.Ordinal)
         );
         Assert.Contains("The saved cards are out of date", edited.Error, StringComparison.Ordinal);
     }
@@ -125,7 +125,7 @@ public sealed class CardsFacts : AtTheConsole
         Assert.StartsWith("The saved cards were changed after Apparat saved them", edited.Error, StringComparison.Ordinal);
         Assert.Equal(ExitCode.BadInput, asTable.Code);
         Assert.Contains("This table was changed", asTable.Error, StringComparison.Ordinal);
-        Assert.Contains(PrecomputedResults.Origin, (await Run(asked)).Error, StringComparison.Ordinal);
+        Assert.Contains(SimulationResults.WereSaved, (await Run(asked)).Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -138,7 +138,7 @@ public sealed class CardsFacts : AtTheConsole
 
         var (saved, fresh) = (await Run(asked), await Run([.. asked, "--fresh"]));
 
-        Assert.Contains(PrecomputedResults.Origin, saved.Error, StringComparison.Ordinal);
+        Assert.Contains(SimulationResults.WereSaved, saved.Error, StringComparison.Ordinal);
         Assert.Equal(fresh.Out, saved.Out);
     }
 
@@ -147,7 +147,7 @@ public sealed class CardsFacts : AtTheConsole
     {
         var said = await Run("cards", "stalin", "--compare", "The party machine", "Rivals' mistakes");
 
-        Assert.Contains(PrecomputedResults.Origin, said.Error, StringComparison.Ordinal);
+        Assert.Contains(SimulationResults.WereSaved, said.Error, StringComparison.Ordinal);
         Assert.True(JsonChecksum.Matches(File.ReadAllBytes(SavedCards.PathOf("history/bolshevik-party"))));
     }
 

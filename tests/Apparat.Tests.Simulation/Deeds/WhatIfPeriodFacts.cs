@@ -79,7 +79,7 @@ public sealed class WhatIfPeriodFacts : AtTheConsole
     {
         var said = await Run("what-if", Flagship, "What if Stalin could not appoint officials?");
 
-        Assert.StartsWith(PrecomputedResults.Origin, said.Error, StringComparison.Ordinal);
+        Assert.StartsWith(SimulationResults.WereSaved, said.Error, StringComparison.Ordinal);
         Golden.Holds(said.Out, "tests", "Cases", "cli", "what-if-shipped.txt");
     }
 

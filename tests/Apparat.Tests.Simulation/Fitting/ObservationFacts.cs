@@ -55,7 +55,7 @@ public sealed class ObservationFacts
 
     [Fact]
     public void Without_stated_facts_the_record_gives_some_to_fit_and_some_to_check() =>
-        Assert.Equal([0.75, 0.75], Fit.Facts(Stage.Read(Recorded), new(2000, 12, 31)).Select(f => f.Low));
+        Assert.Equal([0.75, 0.75], FittedFacts.Of(Stage.Read(Recorded), new(2000, 12, 31)).Select(f => f.Low));
 
     [Fact]
     public async Task Observing_changes_no_run_and_a_stopped_run_is_the_start_of_the_whole_one()

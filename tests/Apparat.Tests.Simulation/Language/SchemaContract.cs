@@ -14,7 +14,7 @@ public sealed class SchemaContract
             .EnumerateFiles(Path.Combine(Golden.Root, "scenarios"), "scenario.yaml", SearchOption.AllDirectories)
             .Concat(
                 Directory.EnumerateFiles(
-                    Path.Combine(Golden.Root, "src", "Apparat", "Starters"),
+                    Path.Combine(Golden.Root, "src", "doors", "Apparat", "Starters"),
                     "scenario.yaml",
                     SearchOption.AllDirectories
                 )

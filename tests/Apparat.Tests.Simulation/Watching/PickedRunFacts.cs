@@ -133,7 +133,7 @@ public sealed class PickedRunFacts : AtTheConsole
         Assert.Matches($"my.scenes.yaml.*3.*{message}", error.Message);
     }
 
-    private static (Apparat.Stage Stage, RunRecord Run) Picture(string name, int run)
+    private static (Apparat.Runs.Stage Stage, RunRecord Run) Picture(string name, int run)
     {
         var watcher = WatchCall.WatcherOf(LoadedScenario.Shipped(name));
         return (watcher.Machine.Stage, watcher.Record(new ChangeMenu(watcher.Machine, 1922).WithoutPowers().Before, run));

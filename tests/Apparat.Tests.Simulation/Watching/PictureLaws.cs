@@ -123,7 +123,7 @@ public sealed partial class PictureLaws : AtTheConsole
             );
     }
 
-    private static void TheFollowedVoterCanBeFound(Apparat.Stage stage, RunRecord run, string chronicle)
+    private static void TheFollowedVoterCanBeFound(Apparat.Runs.Stage stage, RunRecord run, string chronicle)
     {
         if (run.Followed is not { } followed)
             return;
@@ -164,7 +164,7 @@ public sealed partial class PictureLaws : AtTheConsole
     )]
     private static partial Regex LoyalBosses();
 
-    private sealed record Month(Apparat.Stage Stage, RunRecord Run, int At)
+    private sealed record Month(Apparat.Runs.Stage Stage, RunRecord Run, int At)
     {
         public RunMonth Now => Run.Months[At];
 

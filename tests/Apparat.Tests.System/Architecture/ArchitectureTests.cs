@@ -42,6 +42,17 @@ public sealed class ArchitectureTests
         "Vice President",
     };
 
+    private static readonly Dictionary<string, string[]> RoomsUsedBy = new(StringComparer.Ordinal)
+    {
+        ["shared"] = [],
+        ["by-laws"] = ["shared"],
+        ["simulation"] = ["shared", "by-laws"],
+        ["seats"] = ["shared", "by-laws", "simulation"],
+        ["history"] = ["shared", "by-laws", "simulation", "seats"],
+        ["lab"] = ["shared", "by-laws", "simulation", "seats", "history"],
+        ["doors"] = ["shared", "by-laws", "simulation", "seats", "history", "lab"],
+    };
+
     private static readonly Dictionary<string, string[]> Drawing = ReadDrawing();
 
     public static TheoryData<string> Projects => [.. Repository.Projects.Keys];
@@ -81,27 +92,16 @@ public sealed class ArchitectureTests
     }
 
     [Fact]
-    public void Only_these_references_lead_into_a_job_from_another_or_from_what_they_share()
-    {
-        string[] jobs = ["by-laws", "seats", "simulation"];
-        var crossing =
-            from project in Drawing.Keys
-            where jobs.Append("shared").Contains(FolderOf(project))
-            from used in Drawing[project]
-            where jobs.Contains(FolderOf(used)) && FolderOf(used) != FolderOf(project)
-            select $"{project} > {used}".Replace("Apparat.", "", StringComparison.Ordinal);
+    public void The_source_has_seven_rooms() =>
+        Assert.Equal(RoomsUsedBy.Keys.Order(), Repository.Projects.Keys.Select(RoomOf).Distinct().Order());
 
-        Assert.Equal(
-            [
-                // A scenario may be written in the words of by-laws.
-                "Scenarios > Sentences",
-                // A recount is told on the page of an explanation, with the facts of its record.
-                "Seats > Studies",
-                // A study draws who has power over whom.
-                "Studies > Linting",
-            ],
-            crossing.Order(StringComparer.Ordinal)
-        );
+    [Theory]
+    [MemberData(nameof(Projects))]
+    public void A_project_stands_only_on_its_own_room_and_on_those_that_it_may_use(string project)
+    {
+        var room = RoomOf(project);
+
+        Assert.Subset(RoomsUsedBy[room].Append(room).ToHashSet(), Reached(project).Select(RoomOf).ToHashSet());
     }
 
     [Fact]
@@ -112,13 +112,16 @@ public sealed class ArchitectureTests
         Assert.Empty(Reached("Apparat.Readers").Intersect(["Apparat.Reviewing", "Apparat.Linting"]));
 
     [Fact]
-    public void Engine_linter_reader_studies_and_reports_name_no_word() =>
-        Assert.All(
-            Repository.Sources.Where(s =>
-                !Between(s.Path, "Vocabulary", "Apparat", "Apparat.Cli", "Apparat.Readers", "Apparat.Reviewing", "FactChecking")
-            ),
-            s => Assert.DoesNotContain("Apparat.Vocabulary", s.Text, StringComparison.Ordinal)
+    public void Engine_linter_reader_studies_and_reports_name_no_word()
+    {
+        string[] projects = ["Apparat", "Apparat.Cli", "Apparat.Readers", "Apparat.Reviewing"];
+        string[] folders = ["Vocabulary", "Record", "Requests"];
+        string[] files = ["WhatIf.cs", "SeatRecorder.cs", "FittedFacts.cs"];
+
+        Assert.All(Repository.Sources.Where(s => !Between(s.Path, [.. projects, .. folders, .. files])), s =>
+            Assert.DoesNotContain("Apparat.Vocabulary", s.Text, StringComparison.Ordinal)
         );
+    }
 
     [Fact]
     public void Public_records_and_classes_are_sealed_or_made_to_be_built_upon()
@@ -148,7 +151,9 @@ public sealed class ArchitectureTests
             "Reporting",
             "Reviewing.Asking",
             "Reviewing.Meetings",
+            "Seats",
             "Simulation.Steering",
+            "Studies",
             "Tallying",
         ];
         string[] others = ["Apparat", "Apparat.Vocabulary", .. kept.Select(name => $"Apparat.{name}")];
@@ -226,7 +231,7 @@ public sealed class ArchitectureTests
 
     private static bool Between(string path, params string[] boxes) => path.Split(Path.DirectorySeparatorChar).Intersect(boxes).Any();
 
-    private static string FolderOf(string project) => Directory.GetParent(Repository.Projects[project])!.Name;
+    private static string RoomOf(string project) => Directory.GetParent(Repository.Projects[project])!.Name;
 
     private static HashSet<string> Reached(string project)
     {

@@ -53,10 +53,10 @@ public sealed class PlainDataFacts
     [Fact]
     public void What_would_arrive_changed_is_refused_by_name()
     {
-        var refusal = Assert.Throws<UsageException>(() => Copy(new DueWhen(_ => true)));
+        var refusal = Assert.Throws<RefusedCallException>(() => Copy(new DueWhen(_ => true)));
 
         Assert.StartsWith("DueWhen cannot be sent", refusal.Message, StringComparison.Ordinal);
-        Assert.Throws<UsageException>(() => Copy(ImmutableHashSet.Create(StringComparer.OrdinalIgnoreCase, "a")));
+        Assert.Throws<RefusedCallException>(() => Copy(ImmutableHashSet.Create(StringComparer.OrdinalIgnoreCase, "a")));
     }
 
     [Fact]

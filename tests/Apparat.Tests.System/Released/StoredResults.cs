@@ -92,7 +92,7 @@ public sealed class StoredResults : OnReleasedFiles
         var said = await Run("explain", Path("0.4.0/council"), "--json");
 
         Assert.Equal(ExitCode.Done, said.Code);
-        Assert.Contains(PrecomputedResults.Origin, said.Error, StringComparison.Ordinal);
+        Assert.Contains(SimulationResults.WereSaved, said.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -104,7 +104,7 @@ public sealed class StoredResults : OnReleasedFiles
         var cards = await Run("cards", Path("0.10.0/union"), "--runs", "100", "--json");
 
         Assert.Equal((ExitCode.Done, ExitCode.Done), (explained.Code, cards.Code));
-        Assert.All([explained, cards], said => Assert.Contains(PrecomputedResults.Origin, said.Error, StringComparison.Ordinal));
+        Assert.All([explained, cards], said => Assert.Contains(SimulationResults.WereSaved, said.Error, StringComparison.Ordinal));
         Assert.Contains("fitted to the record", explained.Out, StringComparison.Ordinal);
     }
 

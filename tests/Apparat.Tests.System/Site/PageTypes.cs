@@ -18,7 +18,7 @@ public sealed class PageTypes
         for (var i = 0; i < _named.Count; i++)
             text.Append('\n').Append(Declaration(CallJson.Default.GetTypeInfo(_named[i])!)).Append('\n');
 
-        Golden.Holds(text.ToString(), "src", "site", "Apparat.Browser", "page", "engine", "calls.ts");
+        Golden.Holds(text.ToString(), "src", "doors", "Apparat.Browser", "page", "engine", "calls.ts");
     }
 
     private string Declaration(JsonTypeInfo info)

@@ -100,7 +100,7 @@ const congressesAndVotes = ({ run }) =>
 
 const everyMonth = ({ stage }) => stage.months.keys();
 
-execFileSync("node", [fileURLToPath(new URL("../../../src/site/Apparat.Browser/page/saved-page.mjs", import.meta.url)), "--check"]);
+execFileSync("node", [fileURLToPath(new URL("../../../src/doors/Apparat.Browser/page/saved-page.mjs", import.meta.url)), "--check"]);
 
 for (const name of ["governance/self-perpetuating-board", "history/cpsu-1953"]) {
   apparat("tell", name, "--html", "run.html", "--force");

@@ -47,12 +47,19 @@ public sealed record Source(string Key, string Kind, ImmutableDictionary<string,
     /// <summary>False if its entry says <c>checked = {no}</c>: it is cited from memory.</summary>
     public bool IsOpened => Fields.GetValueOrDefault("checked") != "no";
 
+    /// <summary>Its author's surname; without one its short title, its journal or its title.</summary>
+    internal string InShort =>
+        Surnames is [var first, ..]
+            ? first
+            : Field("author") ?? Field("shorttitle") ?? Field("journal") ?? Field("title") ?? Key.TrimEnd('.');
+
     /// <summary>Author, title, where it was printed, and year.</summary>
     public string Citation()
     {
         string?[] parts = [Field("author"), Field("title"), Field("journal") ?? Field("booktitle") ?? Field("publisher"), Field("year")];
         return string.Join(". ", parts.Where(p => !string.IsNullOrEmpty(p)));
-
-        string? Field(string name) => Fields.GetValueOrDefault(name)?.TrimEnd('.');
     }
+
+    // The parts of a citation are joined with full stops, so a field's own must go.
+    private string? Field(string name) => Fields.GetValueOrDefault(name)?.TrimEnd('.');
 }

@@ -62,6 +62,9 @@ public sealed class Lexicon
     /// <summary>Every word, by family and then by name.</summary>
     public ImmutableArray<WordEntry> Entries { get; }
 
+    /// <summary>Gives a reader for clauses about some bodies that fit no word's sentence; null if such clauses are mistakes.</summary>
+    internal Func<IReadOnlyList<Organ>, ProseReader>? Prose { get; private init; }
+
     /// <summary>The words of behaviour that a scenario uses unless it chooses its own, each once.</summary>
     internal WordEntry[] StandardBehaviour =>
         field ??= [.. Entries.Where(e => Behaviour.Contains(e.Family) && e.IsStandard).DistinctBy(e => e.Type)];
@@ -83,8 +86,12 @@ public sealed class Lexicon
     public Lexicon With(Lexicon others)
     {
         ArgumentNullException.ThrowIfNull(others);
-        return new(Entries.Concat(others.Entries));
+        return new(Entries.Concat(others.Entries)) { Prose = Prose ?? others.Prose };
     }
+
+    /// <summary>Words that are listed already, and a reader of prose.</summary>
+    internal static Lexicon Of(IEnumerable<WordEntry> entries, Func<IReadOnlyList<Organ>, ProseReader> prose) =>
+        new(entries) { Prose = prose };
 
     /// <summary>The words of one family.</summary>
     public IEnumerable<WordEntry> Of<TFamily>() => Entries.Where(e => typeof(TFamily).IsAssignableFrom(e.Type));

@@ -5,6 +5,8 @@ namespace Apparat.Scenarios;
 /// <param name="exists">Whether there is a file or folder of a name, seen from the folder of the settings.</param>
 internal sealed class LintSettingsReader(IReadOnlyCollection<string> rules, Func<string, bool> exists)
 {
+    public const string FileName = "apparat.yaml";
+
     private static readonly string[] Keys = ["rules", "accepted", "skip"];
     private static readonly string[] EntryKeys = ["rule", "about", "in", "reason", "owner", "expires"];
     private static readonly string[] Needed = ["rule", "reason", "owner"];
@@ -20,7 +22,7 @@ internal sealed class LintSettingsReader(IReadOnlyCollection<string> rules, Func
         lines = yaml.Lines;
         var context = new BindingContext(Lexicon.Of(Array.Empty<WordEntry>()), diagnostics, _ => null);
         _ = context.Entries(yaml.Root, "the settings");
-        context.Know(yaml.Root, "apparat.yaml", Keys);
+        context.Know(yaml.Root, FileName, Keys);
         return new(
             context
                 .Entries(yaml.Root?["rules"], "the rules")

@@ -1,27 +1,21 @@
 namespace Apparat.Scenarios;
 
 /// <summary>
-/// Reads a clause's sentence that may be as it stands in a document. The reader of by-laws gets only what fits no sentence pattern, so it never
+/// Reads a clause's sentence that may be as it stands in a document. The lexicon's reader of prose gets only what fits no sentence pattern, so it never
 /// changes the meaning of one that does.
 /// </summary>
 internal sealed class ClauseProseReader(BindingContext context)
 {
-    private ByLawReader Reader => field ??= new([.. Bodies()]);
+    private const int MostOffers = 3;
 
-    private ILookup<string, OrganId> BodiesByWord =>
-        field ??= (
-            from organ in context.Names.Organs
-            from name in organ.AlsoCalled.Append(organ.Name).Append(organ.Member ?? "")
-            from word in name.Split(' ')
-            select (word, organ.Id)
-        ).ToLookup(x => x.word, x => x.Id, StringComparer.OrdinalIgnoreCase);
+    private ProseReader Reader => field ??= context.Lexicon.Prose?.Invoke(context.Names.Organs) ?? (_ => new([], [], [], false));
 
     /// <summary>What a sentence says; nothing, with a diagnostic, if it cannot be read. The words that this leaves out are added to a list.</summary>
     public IReadOnlyList<Word> Read(Grammar grammar, string text, Node node, List<string> leftOut)
     {
         var words = ReadAsItStands(grammar, text, node, leftOut);
         var onePerson = new AnyMemberActorChecker(context, other =>
-            Reader.Read(other).Rules.Prepend(other).Select(one => grammar.Read(one, null, 0)).OfType<Rule>()
+            Reader(other).Rules.Prepend(other).Select(one => grammar.Read(one, null, 0)).OfType<Rule>()
         );
         foreach (var rule in words.OfType<Rule>())
             onePerson.Check(rule, text, node, grammar);
@@ -34,7 +28,7 @@ internal sealed class ClauseProseReader(BindingContext context)
             return [word];
         if (context.Diagnostics.TakeBack("APP201", "APP301", "APP303") is not { } error)
             return [];
-        var reading = Reader.Read(text);
+        var reading = Reader(text);
         reading = reading with
         {
             LeftOut = reading.LeftOut.RemoveAll(words =>
@@ -44,10 +38,10 @@ internal sealed class ClauseProseReader(BindingContext context)
         bool Fits(string sentence) => grammar.Read(sentence, null, 0) is not null;
         // A sentence pattern with a slip of the pen stays an error, so anything but prose must be understood to its last word.
         var isTypo = !IsProse(text) && error.Repair != Grammar.SeeAllPatterns;
-        var isWhole = reading.LeftOut.IsEmpty && reading.Candidates.IsEmpty;
+        var isWhole = reading.LeftOut.IsEmpty && !reading.HasOtherMeanings;
         if (!(IsProse(text) || isWhole) || reading.Rules.IsEmpty || !reading.Rules.All(Fits))
         {
-            var offers = isTypo ? [] : reading.Readings.Concat(reading.Candidates).Where(Fits).Take(ByLawReader.MostCandidates).ToList();
+            var offers = isTypo ? [] : reading.Offers.Where(Fits).Take(MostOffers).ToList();
             var dropped = reading.LeftOut.Union(offers.Exists(offer => HeadCounts(offer).Any()) ? [] : HeadCounts(text)).ToList();
             var repair =
                 offers.Count == 0
@@ -74,7 +68,7 @@ internal sealed class ClauseProseReader(BindingContext context)
         return words;
     }
 
-    // The reader of by-laws takes "two Directors" for their body.
+    // The reader of prose takes "two Directors" for their body.
     private IEnumerable<string> HeadCounts(string sentence)
     {
         var text = context.Names.AsDeclared(sentence.TrimEnd(' ', '.', ';'));
@@ -98,34 +92,4 @@ internal sealed class ClauseProseReader(BindingContext context)
         text.TrimEnd() is [.., '.' or ';'] || text.Split(' ').Any(w => w is "The" or "shall" or "will");
 
     private static string Quoted(IEnumerable<string> phrases) => string.Join("; ", phrases.Select(p => $"\"{p}\""));
-
-    // "Council" for the Council of Stewards or the Parish Council, if no other body has that word in a name.
-    private IEnumerable<string> ShortName(Organ organ) =>
-        organ
-            .Name.Split(' ')
-            .TakeWhile(word => word is not ("of" or "on" or "for"))
-            .TakeLast(1)
-            .Where(noun => noun != organ.Name && BodiesByWord[noun].All(id => id == organ.Id));
-
-    private IEnumerable<Body> Bodies()
-    {
-        var organs = context.Names.Organs;
-        BodyKind KindOf(Organ organ) =>
-            organ.Count is not null ? BodyKind.Membership
-            : organ.Joins.Any(part => organs[part.Index].Count is not null) ? BodyKind.Meeting
-            : organ.Seats == 1 && organ.Joins.IsEmpty ? BodyKind.Office
-            : BodyKind.Committee;
-        // With several committees, a sentence has to name the one it means.
-        var committees = organs.Count(o => KindOf(o) == BodyKind.Committee);
-        return organs.Select(organ => new Body(organ.Name, KindOf(organ))
-        {
-            Also = [.. organ.AlsoCalled, .. ShortName(organ)],
-            Each = organ.Member,
-            Of =
-                organ.OfficeOf is { } headed ? organs[headed.Index].Name
-                : organ.Joins is [var part] ? organs[part.Index].Name
-                : null,
-            Governs = committees == 1 && KindOf(organ) == BodyKind.Committee,
-        });
-    }
 }
