@@ -9,7 +9,7 @@ public sealed class TestGroupFacts
     [InlineData("Shared", "")]
     [InlineData("Rules", "Model Rulebooks")]
     [InlineData("Reading", "Files Model Readers Register Rulebooks Scenarios Sentences")]
-    [InlineData("Engine", "Files Model Register Rulebooks Scenarios Sentences Simulation")]
+    [InlineData("Engine", "Files Model Readers Register Rulebooks Scenarios Sentences Simulation")]
     public void A_group_builds_only_these_projects_of_the_program(string group, string projects)
     {
         var own = Path.Combine(Repository.Root, "tests", $"Apparat.Tests.{group}", $"Apparat.Tests.{group}.csproj");
