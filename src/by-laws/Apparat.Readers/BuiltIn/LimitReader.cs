@@ -14,18 +14,7 @@ internal sealed class LimitReader(
     RoleNames names
 )
 {
-    public List<Row> AddTo(IReadOnlyList<Row> rows) =>
-        [
-            .. rows.Select(row =>
-                row switch
-                {
-                    PowerRow { Sources: [_, ..] } power => Of(power, rows),
-                    RuleRow { Sources: [_, ..] } figure => Of(figure),
-                    SeatRow or TermRow or TermLimitRow or SizeRow when IsHedged(row) => row with { LeewayAsRead = Leeway.Hedged },
-                    _ => row,
-                }
-            ),
-        ];
+    public List<Row> AddTo(IReadOnlyList<Row> rows) => [.. rows.Select(row => WithLimits(row, rows))];
 
     public PageLoophole AddTo(PageLoophole loophole, IReadOnlyList<Row> rows) =>
         loophole.Passages is [{ Excerpt: var own }, ..] && loophole.Read.Probability >= LoopholeQuestionPicker.LeastProbability
@@ -38,6 +27,18 @@ internal sealed class LimitReader(
     /// <summary>Whether the rules of a sentence hold only "subject to" something.</summary>
     public static bool HasProviso(IEnumerable<Rule> rules) =>
         rules.Any(rule => rule.TailOf<Proviso>() is { If: Proviso.Opening.SubjectTo });
+
+    private Row WithLimits(Row row, IReadOnlyList<Row> rows) =>
+        row switch
+        {
+            PowerRow { Sources: [_, ..] } power => Of(power, rows),
+            RuleRow { Sources: [_, ..] } figure => Of(figure),
+            SeatRow or TermRow or TermLimitRow or SizeRow => IsHedged(row) ? row with { LeewayAsRead = Leeway.Hedged } : row,
+            BodyRow or NameRow or RetirementRow or OwnSeatRow or MethodRow or LeadRow => row,
+            RuleRow or WaitRow or IntervalRow or ProxyRow or DeliveryRow or MonthRow => row,
+            PowerRow or DecidersRow or WayRow or EntrenchmentRow => row,
+            OutsideRow or ElectorateRow or FirstPeriodRow or HandoverRow or VerdictRow or UnreadRow or GapRow or Doubt => row,
+        };
 
     private string After(Excerpt own) =>
         sectionOf(own).SkipWhile(near => near.Id != own.Id).Skip(1).FirstOrDefault(near => near.Citation == own.Citation)?.Quote ?? "";

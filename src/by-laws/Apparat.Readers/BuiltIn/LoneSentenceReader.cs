@@ -20,7 +20,10 @@ internal sealed class LoneSentenceReader(RuleIndex text, Rulebook bodies)
             ProxyRow => new(row.Key.Body, PlainClaim.Proxies),
             SeatRow { Groups: [var all] } seats => new(all.By.Id, RuleIds.On(RuleIds.Elect, seats.Body)),
             RuleRow { Part: MeetingRuleKind.Tie } => new(BodyIds.Chair, RuleIds.Tie),
-            _ => null,
+            BodyRow or NameRow or SizeRow or SeatRow or OwnSeatRow or MethodRow => null,
+            TermRow or TermLimitRow or RetirementRow or LeadRow => null,
+            RuleRow or WaitRow or IntervalRow or DeliveryRow or MonthRow or PowerRow or DecidersRow or WayRow or EntrenchmentRow => null,
+            OutsideRow or ElectorateRow or FirstPeriodRow or HandoverRow or VerdictRow or UnreadRow or GapRow or Doubt => null,
         };
 
     private static bool MayLimit(RuleSentence other, RuleSentence source)

@@ -44,14 +44,14 @@ internal sealed class TenureRowReader : IWitness
         var standing = decided.Where(rival => !own.Exists(row => AreRivals(rival, row) && !Stands(rival, row)));
         var rows = RowArbiter.Unite(standing, own);
         var left = _tenure.SentencesLeftBy(rows);
-        return rows.ConvertAll(row =>
-            row switch
-            {
-                SeatRow seats => _tenure.WithTerms(seats),
-                TermRow { IsGiven: false } or RetirementRow { IsGiven: false } => row with { Unweighed = [.. left.Union(Disputing(row))] },
-                _ => row,
-            }
-        );
+        return rows.ConvertAll(Completed);
+
+        Row Completed(Row row)
+        {
+            if (row is SeatRow seats)
+                return _tenure.WithTerms(seats);
+            return row is TermRow or RetirementRow && !row.IsGiven ? row with { Unweighed = [.. left.Union(Disputing(row))] } : row;
+        }
 
         IEnumerable<Excerpt> Disputing(Row term) =>
             own.Where(row => AreRivals(row, term) && !SaysTheSame(row, term)).SelectMany(row => row.Sources);

@@ -116,13 +116,12 @@ internal sealed class ReplyFacts(ParsedModelRulebook reading)
 
     private static Row InWords(Row term, ReplyRow line) => term with { Conditions = [new(line.Value, line.Sources.Excerpts())] };
 
-    private static string Doubt(Row row, ReplyRow line) =>
-        row switch
-        {
-            SizeRow size => Doubt(BoardSize, new(size.Least == size.Most ? $"{size.Least}" : $"{size.Least}-{size.Most}"), line),
-            TermRow { Months: { } months } => Doubt(BoardTerm, CanonicalAnswer.Of(months), line),
-            _ => "",
-        };
+    private static string Doubt(Row row, ReplyRow line)
+    {
+        if (row is SizeRow size)
+            return Doubt(BoardSize, new(size.Least == size.Most ? $"{size.Least}" : $"{size.Least}-{size.Most}"), line);
+        return row is TermRow { Months: { } months } ? Doubt(BoardTerm, CanonicalAnswer.Of(months), line) : "";
+    }
 
     private static string Doubt(RuleQuestion question, CanonicalAnswer figure, ReplyRow line) =>
         QuotedFigureChecker.Against(question, figure, [.. line.Sources.SelectMany(sentence => sentence.Tokens)]) is []

@@ -109,18 +109,24 @@ internal sealed class SavedAnswerReader(ImportedDocument document, SavedAnswers 
 
     // A person may name a body that no reading has.
     private static IEnumerable<BodyRow> BodiesIn(Row row) =>
-        from body in row switch
-        {
-            SeatRow seats => seats.Choosers.Concat(seats.Groups.Select(some => some.Consent).OfType<SeatChooser>()),
-            DecidersRow deciders => deciders.Bodies,
-            ConsentRow consent => consent.Bodies,
-            _ => [],
-        }
+        from body in NamedIn(row)
         select new BodyRow(body.Id, body.Name)
         {
             Role = body.Role,
             Sources = row.Sources,
             Certainty = row.Certainty,
+        };
+
+    private static IEnumerable<SeatChooser> NamedIn(Row row) =>
+        row switch
+        {
+            SeatRow seats => seats.Choosers.Concat(seats.Groups.Select(some => some.Consent).OfType<SeatChooser>()),
+            DecidersRow deciders => deciders.Bodies,
+            ConsentRow consent => consent.Bodies,
+            BodyRow or NameRow or SizeRow or TermRow or TermLimitRow or RetirementRow or OwnSeatRow or MethodRow or LeadRow => [],
+            RuleRow or WaitRow or IntervalRow or ProxyRow or DeliveryRow or MonthRow => [],
+            PowerRow or FreeRow or ScopeRow or OccasionRow or RepeatRow or WithinRow or EntrenchmentRow => [],
+            OutsideRow or ElectorateRow or FirstPeriodRow or HandoverRow or VerdictRow or UnreadRow or GapRow or Doubt => [],
         };
 
     // With a further word it is somebody else, as the Parish Committee is not the Committee. Nor is a congress the members.

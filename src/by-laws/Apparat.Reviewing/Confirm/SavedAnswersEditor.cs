@@ -75,12 +75,10 @@ internal static class SavedAnswersEditor
             saved = saved.Without(question) with { Suggested = saved.Suggested.Remove(question.Id) };
         if (row is RuleRow { Key.Question: not null } rule)
             saved = WithDecider(document, saved, rule.Key, rule.HasFigure);
-        var words = row switch
-        {
-            SeatRow seats => SeatRowTextFormat.Of(seats, document.Page.Names),
-            RuleRow own => own.SavedWords,
-            _ => FactWording.Of(row),
-        };
+        var words =
+            row is SeatRow seats ? SeatRowTextFormat.Of(seats, document.Page.Names)
+            : row is RuleRow own ? own.SavedWords
+            : FactWording.Of(row);
         if (RowGrammar.Read(row.Key, words, context) is { Value: null, Unread: var unread })
             throw new ByLawException(
                 $"Apparat could not read \"{unread}\" again in \"{words}\", so it saves nothing. Say that in other words."

@@ -42,18 +42,19 @@ internal sealed class WholeClauseReader(RuleIndex rules, ResolvedMeetingRules me
     private static bool IsAskedAbout(RuleSentence sentence, RuleRow rule) =>
         rule.Exceptions.SelectMany(exception => exception.Sources).Any(source => source.Id == sentence.Passage.Id);
 
+    private static bool IsReadFrom(RuleSentence sentence, Row row, RuleRow beside) =>
+        Cites(row, sentence) && (row is not RuleRow rule || IsOwnSentence(sentence, rule, beside));
+
     // A guess may have taken a further condition of one rule for another rule, unless the sentence names that other matter.
     // An election that falls back on the ordinary majority has that rule's sentence among its own.
-    private static bool IsReadFrom(RuleSentence sentence, Row row, RuleRow beside) =>
-        Cites(row, sentence)
-        && row switch
+    private static bool IsOwnSentence(RuleSentence sentence, RuleRow rule, RuleRow beside) =>
+        rule switch
         {
-            RuleRow { IsInherited: true } => false,
+            { IsInherited: true } => false,
             { IsGiven: true } => true,
-            RuleRow { Part: MeetingRuleKind.Quorum } => sentence.Subjects.Contains(Subject.Quorum),
-            RuleRow { Id: RuleIds.Ordinary } when beside.Matter == Subject.Elect && Cites(beside, sentence) => true,
-            RuleRow { Part: MeetingRuleKind.Majority } other => beside.Part == MeetingRuleKind.Quorum
-                || sentence.Subjects.Contains(other.Matter),
+            { Part: MeetingRuleKind.Quorum } => sentence.Subjects.Contains(Subject.Quorum),
+            { Id: RuleIds.Ordinary } when beside.Matter == Subject.Elect && Cites(beside, sentence) => true,
+            { Part: MeetingRuleKind.Majority } => beside.Part == MeetingRuleKind.Quorum || sentence.Subjects.Contains(rule.Matter),
             _ => true,
         };
 

@@ -107,7 +107,10 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
             {
                 Tails = proxies.MostHeld is { } most ? [new EachAtMost(most)] : [],
             },
-            _ => null,
+            BodyRow or NameRow or SizeRow or SeatRow or OwnSeatRow or MethodRow => null,
+            TermRow or TermLimitRow or RetirementRow or LeadRow => null,
+            WaitRow or IntervalRow or ProxyRow or DeliveryRow or MonthRow or PowerRow or DecidersRow or WayRow or EntrenchmentRow => null,
+            OutsideRow or ElectorateRow or FirstPeriodRow or HandoverRow or VerdictRow or UnreadRow or GapRow or Doubt => null,
         };
         return rule is null
             ? []

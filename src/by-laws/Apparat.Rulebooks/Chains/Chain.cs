@@ -75,16 +75,13 @@ internal sealed class Chain
         var elections = Book.Bodies.Where(body => Book.StatedSeatsOf(body.Id) is null).Select(body => Book.SeatsOf(body.Id)).OfType<Row>();
         return Book with { Rows = [.. kept.Concat(guesses).Concat(elections).Select(Taken)] };
 
-        static Row Taken(Row row) =>
-            row switch
-            {
-                FirstPeriodRow first => first with { Seats = (SeatRow)Taken(first.Seats) },
-                (SeatRow or FreeRow or SizeRow or PowerRow { Id: RuleIds.Appeal }) and { Certainty: Certainty.PleaseCheck } => row with
-                {
-                    Certainty = Certainty.Sure,
-                },
-                _ => row,
-            };
+        static Row Taken(Row row)
+        {
+            if (row is FirstPeriodRow first)
+                return first with { Seats = (SeatRow)Taken(first.Seats) };
+            var isOnChain = row is SeatRow or FreeRow or SizeRow or PowerRow { Id: RuleIds.Appeal };
+            return isOnChain && row.Certainty == Certainty.PleaseCheck ? row with { Certainty = Certainty.Sure } : row;
+        }
     }
 
     private HeldBodies Surely(string[] start) => Graph.ReachOf(start, mustBeSure: true);

@@ -25,7 +25,10 @@ internal static class SettledRows
             TermRow term => term.IsForLife || term.Months <= NoticeLength.MonthsInAYear,
             PowerRow power => book.Find<FreeRow>(power) is { Certainty: not Certainty.PleaseCheck }
                 && book.LimitsOf(power).GuessedAppeal is null,
-            _ => false,
+            BodyRow or NameRow or TermLimitRow or RetirementRow or OwnSeatRow or MethodRow or LeadRow => false,
+            RuleRow or WaitRow or IntervalRow or ProxyRow or DeliveryRow or MonthRow => false,
+            DecidersRow or OccasionRow or RepeatRow or WithinRow or ConsentRow or EntrenchmentRow => false,
+            HandoverRow or VerdictRow or UnreadRow or GapRow or Doubt => false,
         };
 
     private static RuleRow WithoutGuess(RuleRow row) =>

@@ -47,7 +47,10 @@ internal static class RowGrammar
             DeliveryRow delivery => delivery.Delay?.Days.Most ?? 0,
             RepeatRow repeat => repeat.Meetings,
             FreeRow { IsFree: false } => 1,
-            _ => 0,
+            BodyRow or NameRow or OwnSeatRow or MethodRow => 0,
+            RuleRow or ProxyRow or MonthRow => 0,
+            PowerRow or DecidersRow or FreeRow or ScopeRow or OccasionRow or ConsentRow or EntrenchmentRow => 0,
+            OutsideRow or ElectorateRow or FirstPeriodRow or HandoverRow or VerdictRow or UnreadRow or GapRow or Doubt => 0,
         };
 
     /// <summary>Moves over the words with which a person may begin any answer.</summary>

@@ -34,39 +34,35 @@ internal static class WayConditions
 
     private static Row With(Row row, WayRow detail, Rulebook book)
     {
-        if (detail is ConsentRow consent)
-            return WithConsents(row, consent);
-        if (detail is FreeRow { IsFree: true })
-            return AtWill(row is PowerRow power && detail.IsGiven ? power with { IsShared = false } : row);
-        RowCondition? condition = (detail, row) switch
+        return detail switch
         {
-            (RepeatRow { Meetings: > 1 } repeat, _) => new(
-                $"It must pass at {repeat.Meetings} meetings",
-                detail.Sources,
-                ConditionKind.Meetings
-            ),
-            (OccasionRow { Kinds: [_, ..] kinds }, RuleRow) => new(
-                $"It can be decided only at {(kinds is [MeetingKind.Annual, ..] ? "the" : Inflection.Article($"{kinds[0]}"))} {FactWording.Of(detail)} meeting",
-                detail.Sources,
-                ConditionKind.Occasion
-            )
-            {
-                Kinds = kinds,
-            },
-            (ScopeRow { Choosers: [_, ..] choosers }, _) => new(
-                $"Only for the seats filled by {Writing.List(choosers.Select(id => Organ.WithArticle(book.NameOf(id))))}",
-                detail.Sources,
-                ConditionKind.Limit
-            ),
+            ConsentRow consent => WithConsents(row, consent),
+            FreeRow { IsFree: true } => AtWill(row is PowerRow power && detail.IsGiven ? power with { IsShared = false } : row),
             // A note says better what the limit is.
-            (FreeRow { IsFree: false }, _) when !row.Conditions.Any(one => one.Kind == ConditionKind.Note) => new(
-                "It cannot be used at will",
-                detail.Sources,
-                ConditionKind.Limit
+            FreeRow when row.Conditions.Any(one => one.Kind == ConditionKind.Note) => row,
+            FreeRow => Under(new("It cannot be used at will", detail.Sources, ConditionKind.Limit)),
+            RepeatRow { Meetings: > 1 } repeat => Under(
+                new($"It must pass at {repeat.Meetings} meetings", detail.Sources, ConditionKind.Meetings)
             ),
-            _ => null,
+            OccasionRow { Kinds: [_, ..] } occasion when row is RuleRow => Under(OnlyAt(occasion)),
+            ScopeRow { Choosers: [_, ..] } scope => Under(OnlyFor(scope, book)),
+            RepeatRow or OccasionRow or ScopeRow or WithinRow => row,
         };
-        return condition is null ? row : row with { Conditions = row.Conditions.Add(condition) };
+
+        Row Under(RowCondition condition) => row with { Conditions = row.Conditions.Add(condition) };
+    }
+
+    private static RowCondition OnlyAt(OccasionRow occasion)
+    {
+        var article = occasion.Kinds[0] == MeetingKind.Annual ? "the" : Inflection.Article($"{occasion.Kinds[0]}");
+        var text = $"It can be decided only at {article} {FactWording.Of(occasion)} meeting";
+        return new(text, occasion.Sources, ConditionKind.Occasion) { Kinds = occasion.Kinds };
+    }
+
+    private static RowCondition OnlyFor(ScopeRow scope, Rulebook book)
+    {
+        var choosers = Writing.List(scope.Choosers.Select(id => Organ.WithArticle(book.NameOf(id))));
+        return new($"Only for the seats filled by {choosers}", scope.Sources, ConditionKind.Limit);
     }
 
     private static Row AtWill(Row row) => row with { Conditions = row.Conditions.RemoveAll(one => one.Kind == ConditionKind.Grounds) };

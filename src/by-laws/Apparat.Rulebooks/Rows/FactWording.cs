@@ -34,7 +34,10 @@ internal static class FactWording
             OccasionRow { NeedsMeeting: false } => "no meeting",
             OccasionRow occasion => Join(occasion.Kinds.Select(kind => $"{kind}".ToLowerInvariant()), "or", "any"),
             RepeatRow repeat => $"{repeat.Meetings}",
-            _ => RowWording.None,
+            SizeRow or TermRow or TermLimitRow or LeadRow or WaitRow or IntervalRow or WithinRow => RowWording.None,
+            DeliveryRow or ProxyRow or GapRow => RowWording.None,
+            // Nobody types these, so they have no words of their own.
+            BodyRow or MonthRow or PowerRow or EntrenchmentRow or FirstPeriodRow or VerdictRow or UnreadRow or Doubt => RowWording.None,
         };
 
     public static string Of(SeatRow row, Func<SeatChooser, string> nameOf) =>

@@ -34,7 +34,7 @@ namespace Apparat.Rulebooks;
 [JsonDerivedType(typeof(HandoverRow), "handover")]
 [JsonDerivedType(typeof(VerdictRow), "verdict")]
 [JsonDerivedType(typeof(UnreadRow), "unread")]
-internal abstract record Row(RuleKey Key)
+internal closed record Row(RuleKey Key)
 {
     /// <summary>The chance of a guess whose reader gives none. It is set, not learned.</summary>
     public const double UsualChance = 0.65;

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Apparat.Rulebooks;
 
 /// <summary>Something about one way in which a body takes a decision. Its id is that of the way and its own name: "remove-free".</summary>
-internal abstract record WayRow : Row
+internal closed record WayRow : Row
 {
     protected WayRow(string body, string way, string name)
         : base(new RuleKey(body, $"{way}-{name}")) => (Body, Way) = (body, way);

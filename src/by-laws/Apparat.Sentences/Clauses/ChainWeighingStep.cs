@@ -94,8 +94,13 @@ internal sealed class ChainWeighingStep
                 : null,
             SeatRow => row,
             BodyRow or ElectorateRow or OutsideRow => IsSetUp(row.Key.Body) || !_unread.DoubtsChoosers ? row : null,
-            _ => TopicsOf(row).Any(IsInDoubt) ? null : row,
+            NameRow or SizeRow or TermRow or TermLimitRow or RetirementRow or OwnSeatRow or MethodRow or LeadRow => UnlessInDoubt(row),
+            RuleRow or WaitRow or IntervalRow or ProxyRow or DeliveryRow or MonthRow => UnlessInDoubt(row),
+            PowerRow or DecidersRow or WayRow or EntrenchmentRow => UnlessInDoubt(row),
+            HandoverRow or VerdictRow or UnreadRow or GapRow or Doubt => UnlessInDoubt(row),
         };
+
+    private Row? UnlessInDoubt(Row row) => TopicsOf(row).Any(IsInDoubt) ? null : row;
 
     private static ClauseTopic[] TopicsOf(Row row) =>
         (row is UnreadRow unread ? $"{unread.Kind}" : row.Id.Split('-')[0]) switch

@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace Apparat.Reviewing;
 
 /// <summary>Shows the rows that a question is about, each with all its conditions.</summary>
@@ -59,15 +61,14 @@ internal sealed class FactAnswers(Inquiry asked, RuleIndex rules)
     private bool MayShowGiven(List<Row> rows) => HasOneTopic || (asked.IsYesOrNo && HasClosestSentence(rows));
 
     // The sentences of such guesses go before those that only share words with the question.
-    private bool IsAskedFor(List<Row> rows) =>
-        HasOneTopic
-        && asked.Story is []
-        && rows[0] switch
-        {
-            SeatRow when _asksWhoChooses => true,
-            TermRow or SizeRow => AskedRows.IsOnlyOn(rows[0], asked, rules),
-            _ => HasClosestSentence(rows),
-        };
+    private bool IsAskedFor(List<Row> rows)
+    {
+        if (!HasOneTopic || asked.Story is not [])
+            return false;
+        if (rows[0] is TermRow or SizeRow)
+            return AskedRows.IsOnlyOn(rows[0], asked, rules);
+        return (rows[0] is SeatRow && _asksWhoChooses) || HasClosestSentence(rows);
+    }
 
     private bool HasClosestSentence(List<Row> rows) => rules.Closest(asked, 1).Intersect(rows.SelectMany(row => rules.Of(row))).Any();
 
@@ -90,8 +91,13 @@ internal sealed class FactAnswers(Inquiry asked, RuleIndex rules)
             SizeRow => $"The seats of {body}: {FactWording.Of(row)}",
             ProxyRow { MostHeld: not null } => $"Proxies at a meeting of {body}: {FactWording.Of(row)}",
             ProxyRow proxies => $"Proxies are {(proxies.AreAllowed == true ? "" : "not ")}allowed at a meeting of {body}",
-            _ => $"On a tie at a meeting of {body}, {FactWording.Of(row)}",
+            RuleRow ties => $"On a tie at a meeting of {body}, {FactWording.Of(ties)}",
+            BodyRow or NameRow or RetirementRow or OwnSeatRow or MethodRow or LeadRow => throw NeverAsked(),
+            WaitRow or IntervalRow or DeliveryRow or MonthRow or DecidersRow or WayRow or EntrenchmentRow => throw NeverAsked(),
+            OutsideRow or ElectorateRow or HandoverRow or VerdictRow or UnreadRow or GapRow or Doubt => throw NeverAsked(),
         };
+
+        UnreachableException NeverAsked() => new($"No question is about a {row.GetType().Name}.");
     }
 
     private string Describe(SeatRow seats) =>

@@ -34,24 +34,26 @@ internal sealed class RowVerdict(Inquiry asked, RuleIndex rules, List<Row> rows)
             _ => null,
         };
 
-    private string? FigureOf(Row row) =>
-        row switch
-        {
-            TermRow term => InUnit(term, asked.AskedUnit),
-            SizeRow { Least: { } least } size when least == size.Most && asked.WantsNumber && asked.Topics.Length <= 1 => $"{least}",
-            _ => null,
-        };
+    private string? FigureOf(Row row)
+    {
+        if (row is TermRow term)
+            return InUnit(term, asked.AskedUnit);
+        var asksForOneNumber = asked.WantsNumber && asked.Topics.Length <= 1;
+        return row is SizeRow { Least: { } least } size && least == size.Most && asksForOneNumber ? $"{least}" : null;
+    }
 
     private bool Denies(Row row) =>
         row switch
         {
             ProxyRow { AreAllowed: false } => asked.IsMay && asked.AskedSubjects.Contains(Subject.Proxy) && !AsksForChange,
             SizeRow size => asked.IsMay && IsOnlyOnItsBody && IsOutside(size) && !AsksForChange,
-            _ when _claim is null => false,
-            RuleRow ties => !HasCastingVote(ties),
-            SeatRow seats => seats.Groups.All(group => group.By.IsBody && group.By.Id != _claim.Body && group.Consent is null),
-            PowerRow power => power.Key.Body != _claim.Body && AreAllHoldersKnown(_claim),
-            _ => false,
+            RuleRow ties => _claim is not null && !HasCastingVote(ties),
+            SeatRow seats => _claim is not null
+                && seats.Groups.All(group => group.By.IsBody && group.By.Id != _claim.Body && group.Consent is null),
+            PowerRow power => _claim is not null && power.Key.Body != _claim.Body && AreAllHoldersKnown(_claim),
+            BodyRow or NameRow or TermRow or TermLimitRow or RetirementRow or OwnSeatRow or MethodRow or LeadRow => false,
+            WaitRow or IntervalRow or ProxyRow or DeliveryRow or MonthRow or DecidersRow or WayRow or EntrenchmentRow => false,
+            OutsideRow or ElectorateRow or FirstPeriodRow or HandoverRow or VerdictRow or UnreadRow or GapRow or Doubt => false,
         };
 
     private bool IsOutside(SizeRow size) =>
@@ -80,7 +82,9 @@ internal sealed class RowVerdict(Inquiry asked, RuleIndex rules, List<Row> rows)
             RuleRow ties => HasCastingVote(ties)
                 && body == BodyIds.Chair
                 && rules.Of(row).All(sentence => sentence.Subjects.Contains(Subject.Chair)),
-            _ => false,
+            BodyRow or NameRow or SizeRow or TermRow or TermLimitRow or RetirementRow or OwnSeatRow or MethodRow or LeadRow => false,
+            WaitRow or IntervalRow or ProxyRow or DeliveryRow or MonthRow or DecidersRow or WayRow or EntrenchmentRow => false,
+            OutsideRow or ElectorateRow or FirstPeriodRow or HandoverRow or VerdictRow or UnreadRow or GapRow or Doubt => false,
         };
 
     private static bool HasCastingVote(RuleRow ties) => ties.Tie == TieOutcome.CastingVote;

@@ -29,7 +29,10 @@ internal sealed record UnusedWords(LinkSentence Sentence, HashSet<Token> Used, L
             SeatRow seats => [seats.Sum, .. seats.Groups.Select(group => group.PerBranch?.Seats ?? group.Seats)],
             FreeRow power => [power.MostSeats],
             RetirementRow rounds => [rounds.Yearly.Number],
-            _ => [],
+            BodyRow or NameRow or TermRow or TermLimitRow or OwnSeatRow or MethodRow or LeadRow => [],
+            RuleRow or WaitRow or IntervalRow or ProxyRow or DeliveryRow or MonthRow => [],
+            PowerRow or DecidersRow or ScopeRow or OccasionRow or RepeatRow or WithinRow or ConsentRow or EntrenchmentRow => [],
+            OutsideRow or ElectorateRow or FirstPeriodRow or HandoverRow or VerdictRow or UnreadRow or GapRow or Doubt => [],
         };
 
     private bool MayDismiss(List<Row> rows, Excerpt cited) =>

@@ -1,6 +1,6 @@
-namespace Apparat.Reviewing;
+namespace Apparat.Rulebooks;
 
-/// <summary>What a point rests on and no row of a rulebook says, such as whether a suspended member loses their vote. Only a person can settle it.</summary>
+/// <summary>What a point of a review rests on and no row of a rulebook says, such as whether a suspended member loses their vote. Only a person can settle it.</summary>
 internal sealed record Doubt : Row
 {
     /// <param name="chance">The chance that the point holds in spite of it.</param>
