@@ -28,30 +28,29 @@ internal sealed class ColourReportRenderer(TextWriter screen)
 
     private void Draw(ReportBlock block)
     {
-        switch (block)
+        Action draw = block switch
         {
-            case Table table:
-                Draw(table);
-                break;
-            case Chart chart:
-                Draw(chart.Data with { Caption = chart.Title });
-                break;
-            case Items items:
-                foreach (var item in items.Texts)
-                    Line("", $"- {item}");
-                break;
-            case Callout callout:
-                _console.MarkupLine($"[yellow]{Text(callout.Text)}[/] {Text(callout.More)}");
-                break;
-            case Folded folded:
-                Line("", folded.Summary);
-                foreach (var inner in folded.Blocks)
-                    Draw(inner);
-                break;
-            case Paragraph paragraph:
-                Line("", paragraph.Text);
-                break;
-        }
+            Paragraph paragraph => () => Line("", paragraph.Text),
+            Items items => () => Draw(items),
+            Callout callout => () => _console.MarkupLine($"[yellow]{Text(callout.Text)}[/] {Text(callout.More)}"),
+            Folded folded => () => Draw(folded),
+            Table table => () => Draw(table),
+            Chart chart => () => Draw(chart.Data with { Caption = chart.Title }),
+        };
+        draw();
+    }
+
+    private void Draw(Items items)
+    {
+        foreach (var item in items.Texts)
+            Line("", $"- {item}");
+    }
+
+    private void Draw(Folded folded)
+    {
+        Line("", folded.Summary);
+        foreach (var inner in folded.Blocks)
+            Draw(inner);
     }
 
     private void Draw(Table table)

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 
@@ -254,31 +255,18 @@ internal static class CardPage
             );
         }
 
-        private void Put(ReportBlock block)
-        {
-            switch (block)
-            {
-                case Paragraph p:
-                    Add($"<p>{E(p.Text)}</p>\n");
-                    break;
-                case Folded f:
-                    Add($"<details><summary>{E(f.Summary)}</summary>\n");
-                    foreach (var inner in f.Blocks)
-                        Put(inner);
-                    Add("</details>\n");
-                    break;
-                case Table table:
-                    Put(table);
-                    break;
-            }
-        }
+        private void Put(ReportBlock block) => Add(Render(block));
 
-        private void Put(Table table) =>
-            Add(
-                HtmlFragments.Table(table, ++_tables, "", (cell, column) =>
+        private string Render(ReportBlock block) =>
+            block switch
+            {
+                Paragraph p => $"<p>{E(p.Text)}</p>\n",
+                Folded f => $"<details><summary>{E(f.Summary)}</summary>\n{string.Concat(f.Blocks.Select(Render))}</details>\n",
+                Table table => HtmlFragments.Table(table, ++_tables, "", (cell, column) =>
                     column.IsNumber && cell.Value is { } e ? Number(e) : E(cell.Text)
-                )
-            );
+                ),
+                Items or Callout or Chart => throw new UnreachableException($"The page of cards has no {block.GetType().Name}."),
+            };
 
         private void Add(string html) => _page.Append(html);
     }

@@ -27,7 +27,7 @@ public sealed record Section(string Id, string Heading, ImmutableArray<ReportBlo
 [JsonDerivedType(typeof(LinesOverTime), nameof(LinesOverTime))]
 [JsonDerivedType(typeof(Matrix), nameof(Matrix))]
 [JsonDerivedType(typeof(PartsOverTime), nameof(PartsOverTime))]
-public abstract record ReportBlock;
+public closed record ReportBlock;
 
 /// <summary>Running text.</summary>
 internal sealed record Paragraph(string Text) : ReportBlock;

@@ -47,6 +47,6 @@ internal static class FigureFiles
         {
             Chart chart => [chart],
             Folded folded => folded.Blocks.SelectMany(Charts),
-            _ => [],
+            Paragraph or Items or Callout or Table => [],
         };
 }

@@ -75,7 +75,7 @@ internal static class LatexTables
             Table table => [table],
             Chart chart => [chart.Data],
             Folded folded => folded.Blocks.SelectMany(Tables),
-            _ => [],
+            Paragraph or Items or Callout => [],
         };
 
     // After the end of a line or a rule, LaTeX takes a star or a bracket for an option, unless something stands before it.

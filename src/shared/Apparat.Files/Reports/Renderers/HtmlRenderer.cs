@@ -60,7 +60,6 @@ public static partial class HtmlRenderer
                     $"<details{(f.Printed ? " class=\"printed\"" : "")}><summary>{E(f.Summary)}</summary>\n{string.Concat(f.Blocks.Select(Render))}</details>\n",
                 Table t => Render(t),
                 Chart c => Render(c),
-                _ => "",
             };
 
         private string Render(Chart chart)

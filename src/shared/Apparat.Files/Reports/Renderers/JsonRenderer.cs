@@ -50,7 +50,7 @@ public static class JsonRenderer
                 ["interval"] = value.Kind.ToString().ToLowerInvariant(),
             };
 
-    private static JsonNode? Block(ReportBlock block) =>
+    private static JsonObject Block(ReportBlock block) =>
         block switch
         {
             Paragraph p => new JsonObject { ["kind"] = "paragraph", ["text"] = p.Text },
@@ -69,7 +69,6 @@ public static class JsonRenderer
             },
             Table t => OfTable(t, "table"),
             Chart c => OfChart(c),
-            _ => null,
         };
 
     private static JsonObject OfTable(Table table, string kind) =>

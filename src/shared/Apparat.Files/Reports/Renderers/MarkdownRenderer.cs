@@ -32,7 +32,6 @@ public static class MarkdownRenderer
             Folded f => $"### {Escape(f.Summary)}\n\n{string.Join("\n", f.Blocks.Select(Render))}",
             Table t => Render(t),
             Chart c => $"{Render(c.Data with { Caption = c.Title })}\n{Escape(c.Alt)}\n",
-            _ => "",
         };
 
     private static string Render(Table table)

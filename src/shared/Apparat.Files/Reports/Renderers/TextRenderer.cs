@@ -54,7 +54,6 @@ public sealed class TextRenderer
             Table t => Render(t),
             Attribution a => Render(a),
             Chart c => Render(c.Data with { Caption = c.Title }),
-            _ => "",
         };
 
     // One bar for the families, then a row with its own bar for every part.
