@@ -35,7 +35,7 @@ namespace Apparat.Site;
 [JsonDerivedType(typeof(SeatsCall), "seats")]
 [JsonDerivedType(typeof(FileKindCall), "fileKind")]
 [JsonDerivedType(typeof(SeatsWithRulesCall), "seatsWithRules")]
-internal abstract record Call;
+internal closed record Call;
 
 /// <summary>A call about the visitor's own by-laws.</summary>
 /// <remarks>Those that are listed here need neither the game nor the simulation, which browsers download later: see page/build.mjs.</remarks>

@@ -46,7 +46,7 @@ internal sealed class PageCallDispatcher(Func<JsonSerializerContext> allCalls, I
     private string AnswerOther(string request, Action<double> progress, CancellationToken cancel)
     {
         var type = CallCodec.TypeOf(request, typeof(Call), allCalls()) ?? throw new JsonException();
-        Reply reply = JsonSerializer.Deserialize(request, type, allCalls()) switch
+        Reply reply = (Call?)JsonSerializer.Deserialize(request, type, allCalls()) switch
         {
             DraftedScenarioCall { Inner: ScenarioCall inner } call => Read(call.Document, progress, cancel) is { } document
                 ? inner.Answer(document.ToPlay(call, cancel), _ => { }, cancel)
@@ -64,7 +64,7 @@ internal sealed class PageCallDispatcher(Func<JsonSerializerContext> allCalls, I
                 : new() { NeedsBytes = true },
             FileKindCall call => new() { FileKind = call.Answer(cancel) },
             ScenarioCall call => call.Answer(Open(call.Scenario, call.Files), progress, cancel),
-            _ => throw new JsonException(),
+            DocumentCall or null => throw new JsonException(),
         };
         return CallCodec.Write(reply, allCalls());
     }

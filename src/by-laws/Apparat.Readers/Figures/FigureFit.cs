@@ -21,7 +21,7 @@ internal sealed class FigureFit(RuleIndex rules, FigureQuery inquiry)
             StatedCount { Purpose: CountPurpose.Request } => AsRequest(figure.Source),
             // A quorum needs no further sign to count.
             StatedCount => AsGeneral(figure.Source) + 2,
-            _ => AsNotice((StatedLeadTime)figure),
+            StatedLeadTime notice => AsNotice(notice),
         };
 
     /// <summary>For being about the same body. The other body costs more than the same one gains.</summary>

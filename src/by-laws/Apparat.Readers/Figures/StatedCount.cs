@@ -9,7 +9,7 @@ internal enum CountPurpose
 }
 
 /// <summary>A figure that a sentence sets.</summary>
-internal abstract record StatedFigure(RuleSentence Source)
+internal closed record StatedFigure(RuleSentence Source)
 {
     /// <summary>The figure as the page of rules would spell it.</summary>
     public abstract CanonicalAnswer AsAnswer { get; }

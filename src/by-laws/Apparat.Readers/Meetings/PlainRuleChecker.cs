@@ -54,7 +54,7 @@ internal sealed class PlainRuleChecker(RuleIndex rules, string body, MeetingKind
             // The document says elsewhere what it means by that word.
             StatedCount when figure.Source.Passage.Quote.Contains("supermajority", StringComparison.OrdinalIgnoreCase) => true,
             StatedCount count => figure.Source.Passage.Tokens.Any(word => word.Counts.Any(one => one.Amount == count.Amount)),
-            _ => figure.Source.Passage.Tokens.Any(word => word.Period?.NominalDays == ((StatedLeadTime)figure).Least.NominalDays),
+            StatedLeadTime time => figure.Source.Passage.Tokens.Any(word => word.Period?.NominalDays == time.Least.NominalDays),
         };
 
     private static bool NamesSubject(RuleSentence sentence, RuleRow rule) =>

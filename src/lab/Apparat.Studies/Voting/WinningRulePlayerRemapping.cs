@@ -8,6 +8,5 @@ internal static class WinningRulePlayerRemapping
         {
             QuotaRule rule => rule with { Weights = [.. origin.Select(i => rule.Weights[i])] },
             SomeOf some => some with { Parts = [.. some.Parts.Select(part => part.For(origin))] },
-            _ => wins,
         };
 }

@@ -1,7 +1,7 @@
 namespace Apparat.Seats;
 
 /// <summary>Who counts as a new member.</summary>
-internal abstract class NewMemberCriterion
+internal closed class NewMemberCriterion
 {
     /// <summary>Those who came after the first vote. If there are none, the people of the latest appointer, or else the latest to come.</summary>
     public static NewMemberCriterion ByDefault(VotingRecord record)

@@ -30,7 +30,7 @@ internal static class RecountWording
             AppointedByCriterion by =>
                 $"appointed by {Writing.List(by.Appointers, "or")}, or in the group {Writing.List(by.Groups, "or")},",
             CameAfterCriterion after when after.Day != Vote.Undated => $"added after {DateText.Said(after.Day)}",
-            _ => "added later",
+            CameAfterCriterion => "added later",
         };
 
     /// <summary>What to call the members in question, and the rest.</summary>
@@ -39,7 +39,7 @@ internal static class RecountWording
         {
             AppointedByCriterion { Groups: [] } => ("appointees", "other members"),
             AppointedByCriterion => ("group's members", "other members"),
-            _ => ("new members", "old members"),
+            CameAfterCriterion => ("new members", "old members"),
         };
 
     /// <summary>A vote's title, with the start of its description.</summary>

@@ -47,7 +47,7 @@ internal sealed record Player(string Name, int Count = 1, double? Yes = null);
 internal sealed record Faction(string Name, ImmutableArray<int> Members);
 
 /// <summary>A condition on the set of those who say yes.</summary>
-internal abstract record Winning;
+internal closed record Winning;
 
 /// <summary>Together they have the quota: <c>[q; w1, ..., wn]</c>.</summary>
 /// <param name="Weights">Weight of each player, not negative.</param>

@@ -120,7 +120,6 @@ internal static class ScenarioSchema
             NamedEntriesShape names => Names(names, lexicon),
             FieldsShape fields => Fields(fields, lexicon),
             EitherShape either => new JsonObject { ["anyOf"] = JsonArrays.Of(either.Shapes, s => Of(s, lexicon)) },
-            _ => throw new NotSupportedException($"There is no schema of a {shape.GetType().Name}."),
         };
         schema["description"] = shape.Meaning;
         return schema;

@@ -222,7 +222,6 @@ public sealed record WordPage
                 LiteralPiece words => [words.Spellings[0].One],
                 SlotPiece slot => [slot.As is null ? $"<{slot.Name}>" : $"{slot.As} <{slot.Name}>"],
                 OptionalPiece optional => Words(optional.Pieces).Prepend("[").Append("]"),
-                _ => Array.Empty<string>(),
             }
         );
 

@@ -32,7 +32,7 @@ internal sealed class AsideWording(Trace trace, TraceEntryWording phrases, Reaso
             FactionCharge charge => Of("faction", Condemned(charge)),
             Bedside bedside => Of("bedside", AtTheBedside(bedside)),
             YearOfWork work when Work(work) is [_, ..] text => During(Of("work", text)),
-            _ => null,
+            YearOfWork or Dismissal or HeadStart => null,
         };
 
         ChronicleLine Of(string kind, string text, string? reason = null)

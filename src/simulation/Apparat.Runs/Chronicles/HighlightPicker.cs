@@ -109,13 +109,15 @@ internal sealed class HighlightPicker(Scenario scenario)
             _ => Weight.Routine,
         };
 
-    private Weight Weigh(Aside aside, bool isFirst) =>
-        aside switch
-        {
-            Swing when aside.Person == scenario.Question?.Holder && Change(aside) < 0 => Weight.TurningPoint,
-            Swing swing when isFirst && (aside.Person == scenario.Question?.Holder || swing.To > 0.4) => Weight.Aftermath,
-            _ => Weight.Routine,
-        };
+    private Weight Weigh(Aside aside, bool isFirst)
+    {
+        if (aside is not Swing swing)
+            return Weight.Routine;
+        var isOfHolder = swing.Person == scenario.Question?.Holder;
+        if (isOfHolder && Change(swing) < 0)
+            return Weight.TurningPoint;
+        return isFirst && (isOfHolder || swing.To > 0.4) ? Weight.Aftermath : Weight.Routine;
+    }
 
     private Weight Weigh(TraceEntry vote, bool isFirst, bool costsSeat) =>
         (vote.Move.Kind, IsCarried: vote.Value > 0) switch

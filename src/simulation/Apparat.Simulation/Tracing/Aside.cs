@@ -2,7 +2,7 @@ namespace Apparat.Simulation;
 
 /// <summary>Something that goes on between the entries of a trace. Only a run that is told with its reasons has these.</summary>
 /// <param name="Person">The leader whom it is about.</param>
-internal abstract record Aside(PersonId Person)
+internal closed record Aside(PersonId Person)
 {
     public Turn Turn { get; init; }
 

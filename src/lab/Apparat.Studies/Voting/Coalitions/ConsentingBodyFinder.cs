@@ -87,7 +87,6 @@ internal static class ConsentingBodyFinder
                 Weights = [.. Enumerable.Repeat(0L, before), .. quota.Weights, .. Enumerable.Repeat(0L, after)],
             },
             SomeOf some => some with { Parts = [.. some.Parts.Select(p => Among(p, before, after))] },
-            _ => throw new ArgumentException($"A condition of another kind: {wins}.", nameof(wins)),
         };
 
     // Whether somebody who votes in one body votes in the other by holding the same seat, or one drawn from it.

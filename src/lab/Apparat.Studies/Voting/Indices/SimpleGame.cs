@@ -134,23 +134,20 @@ internal sealed class SimpleGame
         return game;
     }
 
-    private static Node Compile(Winning wins, List<QuotaRule> rules)
-    {
-        switch (wins)
+    private static Node Compile(Winning wins, List<QuotaRule> rules) =>
+        wins switch
         {
-            case QuotaRule rule:
-                var known = rules.FindIndex(r => r.Quota == rule.Quota && r.Weights.SequenceEqual(rule.Weights));
-                if (known < 0)
-                {
-                    known = rules.Count;
-                    rules.Add(rule);
-                }
-                return new Node(known, 1, []);
-            case SomeOf some:
-                return new Node(-1, some.Needed, [.. some.Parts.Select(p => Compile(p, rules))]);
-            default:
-                throw new ArgumentException($"What wins by {wins.GetType().Name} is not known.", nameof(wins));
-        }
+            QuotaRule rule => new(FindOrAdd(rule, rules), 1, []),
+            SomeOf some => new(-1, some.Needed, [.. some.Parts.Select(part => Compile(part, rules))]),
+        };
+
+    private static int FindOrAdd(QuotaRule rule, List<QuotaRule> rules)
+    {
+        var place = rules.FindIndex(known => known.Quota == rule.Quota && known.Weights.SequenceEqual(rule.Weights));
+        if (place >= 0)
+            return place;
+        rules.Add(rule);
+        return rules.Count - 1;
     }
 
     // Count players each of whom weighs as those together do.

@@ -1,7 +1,7 @@
 namespace Apparat.Scenarios;
 
 /// <summary>A piece of a template: fixed words, a slot, or a part that may be left out.</summary>
-internal abstract record TemplatePiece;
+internal closed record TemplatePiece;
 
 /// <summary>A fixed word with its spellings in the singular and the plural, the first canonical.</summary>
 internal sealed record LiteralPiece(ImmutableArray<(string One, string Many)> Spellings) : TemplatePiece
@@ -63,7 +63,7 @@ internal static class TemplateParser
             {
                 SlotPiece slot => [slot.Name],
                 OptionalPiece optional => Slots(optional.Pieces),
-                _ => [],
+                LiteralPiece => [],
             }
         );
 

@@ -2,7 +2,7 @@ namespace Apparat.Scenarios;
 
 /// <summary>What may stand somewhere in a scenario file. The reader takes its known keys from here and the schema for editors is written from here, so that the two agree.</summary>
 /// <param name="Meaning">One line in the reader's words.</param>
-internal abstract record ValueShape(string Meaning)
+internal closed record ValueShape(string Meaning)
 {
     /// <summary>The same, with another meaning.</summary>
     public ValueShape As(string meaning) => this with { Meaning = meaning };
