@@ -53,7 +53,6 @@ decided club.yaml --run 1 --runs 20
 responsible club.yaml --run 1
 robustness club.yaml --runs 10
 cards club.yaml --runs 20
-accounts history/bolshevik-party --runs N
 claims history/bolshevik-party --ask -
 merge part1 part2 --out all
 verify all

@@ -5,7 +5,7 @@ internal static class FullReport
 {
     public static async Task<(Explanation Answer, Companions Beside)> Of(
         Scenario scenario,
-        string? accounts,
+        string? caseName,
         ulong seed,
         ExplainSizes sizes,
         CompanionSizes more,
@@ -14,7 +14,7 @@ internal static class FullReport
     )
     {
         runner ??= new LocalRunner();
-        var (additional, set) = (new AdditionalAnalyses(scenario, accounts, seed, sizes, more), new EnsembleSet());
+        var (additional, set) = (new AdditionalAnalyses(scenario, caseName, seed, sizes, more), new EnsembleSet());
         var answer = await Explain.Answer(Explain.Study(scenario, fit: null, seed, sizes), set, runner, progress: null, cancel);
         return (answer, await additional.Answer(set, runner, progress: null, cancel));
     }

@@ -102,7 +102,6 @@ internal static class CommandCatalogue
                 IsCommon: true
             ),
             new("Evidence", "fit", () => FitCommand.Make(terminal), "Fit the model to what really happened"),
-            new("Evidence", "accounts", () => new AccountsCommand(terminal).Make(), "Compare historians' interpretations"),
             new("Evidence", "robustness", () => new RobustnessCommand(terminal).Make(), "Repeat the main result under other model designs"),
             new("Evidence", "sensitivity", () => new SensitivityCommand(terminal).Make(), "Show which inputs a result depends on most"),
             new("Evidence", "forecast", () => new ForecastCommand(terminal).Make(), "Forecast a measure and compare it with what happened"),

@@ -23,19 +23,6 @@ public sealed class FewRunsFacts
         Assert.All(shares.Factors, f => LeavesOpen(f.Value));
     }
 
-    [Fact]
-    public async Task What_an_account_hangs_on_is_not_known_from_a_few_equal_histories()
-    {
-        var study = new RivalAccounts(SmallParty.With(set: ("status_quo", 100)), [], null, [], seed: 3, runs: 4, switchRuns: 2);
-        var set = new EnsembleSet();
-        foreach (var plan in study.Needs(set))
-            set.Add(await new LocalRunner().Run(plan, cancel: TestContext.Current.CancellationToken));
-        var model = study.Read(set).Model;
-
-        Assert.Equal(0, model.Headline.Value);
-        LeavesOpen(model.Prior!.Difference);
-    }
-
     private static void LeavesOpen(Estimate nothing)
     {
         Assert.Equal(0, nothing.Value);

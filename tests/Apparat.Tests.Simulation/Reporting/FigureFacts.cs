@@ -42,7 +42,6 @@ public sealed class FigureFacts
 
         Assert.Equal("not defined", Figures.Hundredths(nothing));
         Assert.Equal("not defined", Figures.OfHundred(nothing));
-        Assert.Equal("-", Figures.HundredthsShort(nothing));
         Assert.DoesNotContain("NaN", Figures.InHundred(nothing), StringComparison.Ordinal);
     }
 

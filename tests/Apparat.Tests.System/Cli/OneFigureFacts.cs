@@ -58,7 +58,6 @@ public sealed class OneFigureFacts : AtTheConsole
             answers[call] = figures;
 
         Assert.All(answers, answer => Assert.Equal($"{answer.Key}: {wins} {without}", $"{answer.Key}: {string.Join(' ', answer.Value)}"));
-        Assert.Equal([wins], Numbers(await Text(["accounts", Party, .. Few]), @"In the full model, .*? in (?<a>\d+)%"));
         Assert.Equal([wins], Numbers(await Text(["claims", Party, "--play", $"{Runs}"]), @"In the full model, .*? in (?<a>\d+)%"));
         Assert.Equal([allWins], Numbers(await Text(["tell", Party]), @"Stalin wins (?<a>\d+)%"));
         Assert.Equal(

@@ -71,7 +71,7 @@ public sealed class PlainEnglish : AtTheConsole
         "forecast governance/federal-reserve-board/1953 --runs 4 --html DIR/page.html",
         $"score {System.IO.Path.Combine(Golden.Root, "tests", "Apparat.Tests.System", "Released", "files", "bets.csv")}",
         $"explain {Board} --runs 2 --html DIR/page.html",
-        $"explain {Party} --everything --full --runs 2 --html DIR/page.html && accounts {Party} --runs 2 --full && claims {Party} --play 2",
+        $"explain {Party} --everything --full --runs 2 --html DIR/page.html && claims {Party} --play 2",
         $"cards {Party} --runs 2 --full --html DIR/page.html",
         "new DIR/club --kind association && new DIR/party --kind party && claims DIR/party --new DIR/claims.yaml",
         "new DIR/mine && fmt DIR/mine && run DIR/mine --runs 4 --slice 1/2 --out DIR/a && run DIR/mine --runs 4 --slice 2/2 --out DIR/b"

@@ -15,7 +15,6 @@ public sealed class WholeOutputs : AtTheConsole
     [InlineData("words", "words elects")]
     [InlineData("read", $"read {Board}")]
     [InlineData("explain", $"explain {Board} --everything --full --runs 20 --html PAGE")]
-    [InlineData("accounts", "accounts history/bolshevik-party --runs 4")]
     [InlineData("forecast", "forecast governance/federal-reserve-board/1953 --runs 20")]
     [InlineData("seats", "seats seats/us-supreme-court --on 1990-01-15 --json")]
     [InlineData("recount", "recount history/bolshevik-party")]

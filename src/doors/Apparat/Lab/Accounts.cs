@@ -10,7 +10,7 @@ internal sealed record LoadedAccount(Account Account, Scenario Model, string Mod
 }
 
 /// <summary>
-/// Loads and compares historians' interpretations: the files in a scenario's <c>accounts</c> folder, and any file that the user names.
+/// Loads historians' interpretations: the files in a scenario's <c>accounts</c> folder, and any file that the user names.
 /// </summary>
 internal static class Accounts
 {
@@ -109,65 +109,6 @@ internal static class Accounts
             var day = scenario.Calendar.FirstDayOf(new Turn(turn + 1)).AddDays(-1);
             return day < scenario.Calendar.Until ? day : scenario.Calendar.Until;
         }
-    }
-
-    /// <summary>Compares accounts of one run: the main outcome under each, what moved it, and how each fits the record.</summary>
-    /// <param name="scenario">The scenario, as <see cref="ScenarioFile.Find"/> takes it.</param>
-    /// <param name="more">Accounts beside those in its folder: paths of files.</param>
-    /// <param name="runs">Runs of each account.</param>
-    /// <param name="runner">Runs the simulations; null for the threads of this machine.</param>
-    /// <param name="progress">Receives progress.</param>
-    /// <param name="cancel">When cancelled, the answer uses the finished runs and says so.</param>
-    /// <exception cref="ArgumentException">There are no accounts, they edit different models, or the model asks nothing.</exception>
-    public static async Task<AccountsAnswer> Compare(
-        string scenario,
-        IEnumerable<string> more,
-        ulong seed,
-        int runs,
-        IEnsembleRunner? runner = null,
-        IProgress<EnsembleProgress>? progress = null,
-        CancellationToken cancel = default
-    )
-    {
-        var study = Study(scenario, more, seed, runs);
-        return await Explain.Answer(study, new EnsembleSet(), runner ?? new LocalRunner(), progress, cancel).ConfigureAwait(false);
-    }
-
-    /// <summary>The comparison before anything is simulated.</summary>
-    internal static RivalAccounts Study(string scenario, IEnumerable<string> more, ulong seed, int runs)
-    {
-        var named = ScenarioFile.Load(scenario);
-        ImmutableArray<LoadedAccount> accounts = [.. Of(scenario).Concat(more).Select(a => Load(scenario, a))];
-        if (accounts.IsEmpty)
-            throw new ArgumentException(
-                $"{named.Name} has no interpretations. Put their files in a folder \"{Folder}\" next to the scenario, or name one with --account."
-            );
-        if (accounts.Select(a => a.ModelFile).Distinct().Skip(1).Any())
-            throw new ArgumentException(
-                $"These interpretations change different models, so they cannot be compared: {string.Join(", ", accounts.Select(a => $"{a.Account.Id} of {Path.GetFileName(a.ModelFile)}"))}."
-            );
-        var model = accounts[0].Model;
-        if (model.Question is null)
-            throw new ArgumentException($"{model.Name} has no question. Add \"question:\" to it.");
-        return new RivalAccounts(
-            model,
-            [.. accounts.Select(a => a.Account)],
-            Recorded(model),
-            Forms(named, model),
-            seed,
-            runs,
-            Math.Max(1, runs / 2)
-        );
-    }
-
-    // The scenario as named, if it is not the full model itself, and with its recorded sizes taken out.
-    private static IEnumerable<(string, Scenario, Amendment?)> Forms(Scenario named, Scenario model)
-    {
-        if (named.Name == model.Name || named.Question?.Headline != model.Question!.Headline)
-            yield break;
-        yield return ("the short model, with recorded sizes and meeting dates", named, null);
-        if (named.Events.Any(e => e.Happening is ISizeChange))
-            yield return ("the short model, with first sizes and meetings as the rules say", named, new KeepFirstSizes());
     }
 
     private static string FolderOf(string scenario) => Path.GetDirectoryName(Path.GetFullPath(ScenarioFile.Find(scenario)))!;

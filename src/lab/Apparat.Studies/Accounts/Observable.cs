@@ -1,8 +1,8 @@
 namespace Apparat.Studies;
 
 /// <summary>
-/// Summary statistic: a fact read in the same way from the record and from runs, sorted into a few categories, on which interpretations
-/// are scored.
+/// Summary statistic: a fact read in the same way from the record and from runs, sorted into a few categories, to tell how near a run
+/// comes to the record.
 /// </summary>
 /// <param name="Name">In the reader's words.</param>
 /// <param name="Columns">The columns of the table of runs it is read from.</param>
@@ -33,13 +33,13 @@ internal abstract record Observable(string Name, ImmutableArray<string> Columns,
     public int On(RecordedRow record) => KindOf([.. Columns.Select(c => record[c])]);
 
     /// <summary>
-    /// What the record of a scenario settles and accounts may differ in: in which year each outcome first held for each
-    /// contender, who of two fell first, how long it was from one loss to the next, and measures of bodies, cut where the runs of all accounts
-    /// together have equal parts. The main outcome is no observable: an account is not scored on what it is to explain.
+    /// What the record of a scenario settles and runs may differ in: in which year each outcome first held for each contender, who of two
+    /// fell first, how long it was from one loss to the next, and measures of bodies, cut into equal parts of the runs. The main outcome is
+    /// left out, since it is what is to be explained.
     /// </summary>
     /// <param name="record">What its record settles.</param>
-    /// <param name="pooled">Runs of all accounts, to find the cuts; what is the same on the record and in all but fewer than one in a hundred of them is left out.</param>
-    public static ImmutableArray<Observable> All(Scenario scenario, RecordedRow record, IReadOnlyList<Rows> pooled)
+    /// <param name="rows">The runs. What is the same on the record and in all but fewer than one in a hundred of them is left out.</param>
+    public static ImmutableArray<Observable> All(Scenario scenario, RecordedRow record, Rows rows)
     {
         var people = scenario.Cast.Contenders.Select(c => scenario[c]).ToArray();
         var all = new List<Observable>();
@@ -61,16 +61,16 @@ internal abstract record Observable(string Name, ImmutableArray<string> Columns,
             foreach (var person in measure.IsOfNobody ? people.Take(1) : people)
             {
                 if (record.Has(ColumnName.Of(measure, person)))
-                    all.Add(new Parts(measure, person, pooled));
+                    all.Add(new Parts(measure, person, rows));
             }
         }
-        return [.. all.Where(o => o.Columns.All(record.Has) && Tells(o, record, pooled))];
+        return [.. all.Where(o => o.Columns.All(record.Has) && Tells(o, record, rows))];
     }
 
-    // What hardly ever is otherwise, in runs as on the record, tells no accounts apart; and with more runs there would be ever more of it.
-    private static bool Tells(Observable observable, RecordedRow record, IReadOnlyList<Rows> pooled)
+    // What hardly ever is otherwise, in runs as on the record, tells no runs apart; and with more runs there would be ever more of it.
+    private static bool Tells(Observable observable, RecordedRow record, Rows rows)
     {
-        var kinds = pooled.SelectMany(observable.In).CountBy(k => k).OrderByDescending(k => k.Value).ToList();
+        var kinds = observable.In(rows).CountBy(k => k).OrderByDescending(k => k.Value).ToList();
         if (kinds.Count == 0)
             return false;
         var all = kinds.Sum(k => k.Value);

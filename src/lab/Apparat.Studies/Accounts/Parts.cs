@@ -1,14 +1,14 @@
 namespace Apparat.Studies;
 
-/// <summary>A measure on the last day, sorted into the quintiles of all interpretations' runs.</summary>
+/// <summary>A measure on the last day, sorted into the quintiles of the runs.</summary>
 internal sealed record Parts : Observable
 {
     private const int Fifths = 5;
     private readonly ImmutableArray<double> _cuts;
 
     /// <summary>A measure of a person, or of a body by way of any person.</summary>
-    public Parts(Measure measure, Person person, IReadOnlyList<Rows> pooled)
-        : this(measure, person, CutsOf(ColumnName.Of(measure, person), pooled)) { }
+    public Parts(Measure measure, Person person, Rows rows)
+        : this(measure, person, CutsOf(ColumnName.Of(measure, person), rows)) { }
 
     private Parts(Measure measure, Person person, ImmutableArray<double> cuts)
         : base(
@@ -25,9 +25,9 @@ internal sealed record Parts : Observable
         return kind;
     }
 
-    private static ImmutableArray<double> CutsOf(string column, IReadOnlyList<Rows> pooled)
+    private static ImmutableArray<double> CutsOf(string column, Rows rows)
     {
-        var all = pooled.SelectMany(r => r[column]).Where(v => !double.IsNaN(v)).Order().ToArray();
+        var all = rows[column].Where(v => !double.IsNaN(v)).Order().ToArray();
         if (all.Length == 0)
             return [];
         return

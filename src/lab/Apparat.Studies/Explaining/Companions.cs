@@ -15,12 +15,6 @@ internal sealed record Companions
     /// <summary>A newcomer in the office, and the same person in other offices.</summary>
     public Substitution? Substitution { get; init; }
 
-    /// <summary>The rival accounts.</summary>
-    public AccountsAnswer? Accounts { get; init; }
-
-    /// <summary>The provisions of the accounts' full model in words, under the names by which they are struck.</summary>
-    public ImmutableDictionary<string, string> ProvisionsOfAccounts { get; init; } = ImmutableDictionary<string, string>.Empty;
-
     /// <summary>The popular accounts of the ledger, simulated as models.</summary>
     public PopularAnswer? Popular { get; init; }
 
@@ -46,7 +40,6 @@ internal sealed record Companions
     public IEnumerable<Warning> Cautions =>
         [.. Decided is null ? [] : Decided.Cautions, .. Substitution is null ? [] : Substitution.Cautions];
 
-    /// <summary>Doubts of the accounts, which are edits of their own full model.</summary>
-    public IEnumerable<Warning> CautionsOfAccounts =>
-        [.. Accounts is null ? [] : Caution.AllFor(Accounts), .. Popular is null ? [] : Caution.AllFor(Popular)];
+    /// <summary>Doubts of the popular accounts, which are edits of their own full model.</summary>
+    public IEnumerable<Warning> CautionsOfAccounts => Popular is null ? [] : Caution.AllFor(Popular);
 }

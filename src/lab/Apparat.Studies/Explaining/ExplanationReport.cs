@@ -55,9 +55,6 @@ public static class ExplanationReport
                 NecessitySection.Of(wording),
                 WhetherAndWhoSection.Of(wording),
                 PowerReplacementsSection.Of(wording),
-                .. frame.Companions is { Accounts: { } accounts }
-                    ? (Section[])[AccountsReport.Section(accounts).WithClauses(frame.Companions.ProvisionsOfAccounts)]
-                    : [],
                 Attacks.Section(answer.Attacks),
                 OfComparisons(wording).WithClauses(frame.Provisions),
                 MethodSection.Of(wording),

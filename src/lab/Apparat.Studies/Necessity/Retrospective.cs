@@ -44,7 +44,7 @@ internal sealed class Retrospective : IStudy<LookingBack?>
         var (first, second) = Rows.Paired(ensembles.Rows(_first), ensembles.Rows(_second));
         if (first.Count == 0)
             return null;
-        var compared = Observable.All(_scenario, _record, [first]);
+        var compared = Observable.All(_scenario, _record, first);
         if (compared.IsEmpty)
             return null;
         var agreeing = new int[first.Count];

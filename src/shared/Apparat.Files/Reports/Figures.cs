@@ -32,15 +32,6 @@ internal static class Figures
         );
     }
 
-    /// <summary>The same with half the width of the interval instead of its ends: <c>26 ±5</c>.</summary>
-    public static string HundredthsShort(Estimate value)
-    {
-        if (!value.IsDefined)
-            return "-";
-        var format = Format(value);
-        return $"{Number(value.Value, format)} ±{Number(value.HalfWidth, format)}";
-    }
-
     /// <summary>
     /// How often something happens, in a sentence: <c>in 26% of runs (21 to 30%)</c>; where it always or never did, the plain count.
     /// </summary>

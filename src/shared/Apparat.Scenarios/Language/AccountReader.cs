@@ -39,7 +39,7 @@ internal sealed class AccountReader(Lexicon lexicon)
     public AccountResult Read(string id, string name, byte[] bytes, Scenario? model)
     {
         var diagnostics = new Diagnostics();
-        var yaml = YamlText.Read(name, bytes, diagnostics, "Write what the account assumes. See: apparat accounts --help");
+        var yaml = YamlText.Read(name, bytes, diagnostics, "Write what the account assumes. See docs/reference/scenario-files.md.");
         var account = yaml.Root is { Kind: NodeKind.Map } root ? Bind(id, root, model, diagnostics) : null;
         if (yaml.Root is { Kind: not NodeKind.Map } other)
             diagnostics.Error(

@@ -17,11 +17,10 @@ internal sealed class AdditionalAnalyses
     private readonly Outcome _headline;
     private readonly SubstituteStudy _newcomer;
     private readonly SubstituteStudy? _elsewhere;
-    private readonly RivalAccounts? _accounts;
     private readonly PopularAccounts? _popular;
     private readonly ImmutableArray<Organ> _bodies;
 
-    public AdditionalAnalyses(Scenario scenario, string? accounts, ulong seed, ExplainSizes sizes, CompanionSizes more)
+    public AdditionalAnalyses(Scenario scenario, string? caseName, ulong seed, ExplainSizes sizes, CompanionSizes more)
     {
         (_scenario, _seed, _sizes) = (scenario, seed, more);
         _question = scenario.Question ?? throw new ArgumentException("The scenario has no question.", nameof(scenario));
@@ -47,8 +46,7 @@ internal sealed class AdditionalAnalyses
                 _question.Holder,
                 [_question.Office, .. others]
             );
-        _accounts = accounts is null || Accounts.Of(accounts).IsEmpty ? null : Accounts.Study(accounts, [], seed, more.Accounts);
-        _popular = accounts is null ? null : Claims.Popular(accounts, seed, more.Popular);
+        _popular = caseName is null ? null : Claims.Popular(caseName, seed, more.Popular);
         var followed = scenario.Measures.OfType<Patronage>().Select(p => p.Organ).ToHashSet();
         _bodies = [.. scenario.Charter.Organs.Where(o => HasNamedSeats(o) && !o.IsOffice && o.Seats > 1 && !followed.Contains(o.Id))];
     }
@@ -78,9 +76,6 @@ internal sealed class AdditionalAnalyses
             ? null
             : await Part("the same person in other offices", r => Explain.Answer(_elsewhere, set, r, progress, cancel))
                 .ConfigureAwait(false);
-        var accounts = _accounts is null
-            ? null
-            : await Part("historians' interpretations", r => Explain.Answer(_accounts, set, r, progress, cancel)).ConfigureAwait(false);
         var popular = _popular is null
             ? null
             : await Part("popular interpretations", r => Explain.Answer(_popular, set, r, progress, cancel)).ConfigureAwait(false);
@@ -91,9 +86,7 @@ internal sealed class AdditionalAnalyses
             MovesSearched = WhenDecided.MovesSearched,
             Substitution =
                 newcomer is null || elsewhere is null ? newcomer : newcomer with { Man = elsewhere.Man, Elsewhere = elsewhere.Elsewhere },
-            Accounts = accounts,
             Popular = popular,
-            ProvisionsOfAccounts = (accounts?.Scenario ?? popular?.Scenario) is { } model ? Explain.Provisions(model) : [],
             Seats = seats.IsDefault ? [] : seats,
             Costs = costs.ToImmutable(),
             Worlds = worlds.ToImmutable(),

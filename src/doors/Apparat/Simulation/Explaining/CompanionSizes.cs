@@ -1,11 +1,11 @@
 namespace Apparat;
 
 /// <summary>
-/// How many runs each additional analysis gets: fewer than under its own command, about 20,000 in all for the largest shipped scenario.
+/// How many runs each additional analysis gets: fewer than under its own command.
 /// </summary>
 internal sealed record CompanionSizes
 {
-    // With fewer runs a score or an interval is not defined.
+    // With fewer runs an interval is not defined.
     private const int Least = 4;
 
     /// <summary>Runs a point of the probability as a run unfolds; as many again for what is measured once it is chosen.</summary>
@@ -23,9 +23,6 @@ internal sealed record CompanionSizes
     /// <summary>Runs per version for the same person in other offices.</summary>
     public int Elsewhere { get; init; } = 200;
 
-    /// <summary>Runs of each rival account; half as many of each of its switches alone.</summary>
-    public int Accounts { get; init; } = 300;
-
     /// <summary>Runs of each popular account simulated as a model.</summary>
     public int Popular { get; init; } = 150;
 
@@ -40,7 +37,6 @@ internal sealed record CompanionSizes
             Turning = Scaled(standard.Turning),
             Seats = Scaled(standard.Seats),
             Elsewhere = Scaled(standard.Elsewhere),
-            Accounts = Scaled(standard.Accounts),
             Popular = Scaled(standard.Popular),
         };
 

@@ -2,47 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace Apparat.Tests;
 
-/// <summary><c>apparat accounts</c>, <c>apparat robustness</c> and <c>--account</c>.</summary>
-public sealed class AccountsCommandFacts : AtTheConsole
+/// <summary><c>--account</c> and <c>apparat robustness</c>.</summary>
+public sealed class AccountOptionFacts : AtTheConsole
 {
     private const string Party = "history/bolshevik-party";
-
-    [Fact]
-    [Trait("Speed", "Slow")]
-    public async Task Accounts_are_told_with_what_they_make_of_the_headline_and_how_they_fit()
-    {
-        var said = await Run("accounts", Party, "--runs", "4");
-
-        Assert.Equal(ExitCode.Done, said.Code);
-        foreach (
-            var told in (string[])
-                ["the full", "M0 Null", "M6 Mass recruitment", "Correct and wrong attributions", "Compared with the record"]
-        )
-            Assert.Contains(told, said.Out.ReplaceLineEndings(" "), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    [Trait("Speed", "Slow")]
-    public async Task An_account_of_ones_own_is_scored_beside_the_others_and_json_has_every_table()
-    {
-        var mine = Write("mine.yaml", "account: No list\nof: complete.yaml\nswitches: [\"strike C2/slate\"]\n");
-        var json = (await Run("accounts", Party, "--account", mine, "--runs", "2", "--json")).Json;
-
-        var text = json.ToJsonString();
-        Assert.Contains("mine No list", text, StringComparison.Ordinal);
-        Assert.Contains("strike C2/slate", text, StringComparison.Ordinal);
-        Assert.Contains("mine: strike C2/slate", text, StringComparison.Ordinal);
-        Assert.Contains("What some of them have in common", text, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task A_scenario_without_accounts_says_where_they_go()
-    {
-        var said = await Run("accounts", Board, "--runs", "2");
-
-        Assert.Equal(ExitCode.WrongUse, said.Code);
-        Assert.Contains("accounts", said.Error, StringComparison.Ordinal);
-    }
 
     [Fact]
     public async Task A_mistake_in_an_account_is_told_at_its_line()
