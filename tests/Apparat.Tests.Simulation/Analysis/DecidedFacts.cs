@@ -6,7 +6,7 @@ namespace Apparat.Tests;
 /// <summary>When an outcome was decided, and the branching of a history that it rests on.</summary>
 public sealed class DecidedFacts
 {
-    private static readonly SimulatedPath Path = new(1, 0);
+    private static readonly PathOfHistory Path = new(3, 0);
 
     [Fact]
     public void The_month_that_decides_is_found_between_the_points_of_the_grid_and_measured_on_other_luck()
@@ -56,43 +56,6 @@ public sealed class DecidedFacts
         Assert.Empty(decided.Moves);
         Assert.Contains("No single month stands out as a turning point", report.ReplaceLineEndings(" "), StringComparison.Ordinal);
         Assert.DoesNotContain("Turning points (%", report, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void A_month_in_which_the_record_itself_brings_it_about_is_no_turn_and_no_moves_are_sought_there()
-    {
-        var study = new DecidedStudy(
-            Scenario(),
-            AWins,
-            new RecordedPath(),
-            seed: 3,
-            new DecidedSizes
-            {
-                Runs = 100,
-                Step = 4,
-                Refined = 1,
-                TurningPoints = 2,
-                Searched = 1,
-            },
-            _ => [new PossibleMove("A", "strikes", new Strike(["C1"]))]
-        );
-        var set = new EnsembleSet();
-        while (study.Needs(set) is { Count: > 0 } plans)
-        {
-            foreach (var plan in plans)
-            {
-                var day = plan.World.ReplayUntil;
-                var forced = day is { } d && d >= new DateOnly(2000, 8, 31);
-                set.Add(Play(plan, (_, chance, who) => who == A && (forced || chance.Draw("luck") < 0.3), first: forced ? 7 : 3));
-            }
-        }
-
-        var decided = study.Read(set);
-
-        Assert.True(Assert.Single(decided.TurningPoints).ByDefinition);
-        Assert.Equal(7, decided.BroughtAbout!.Turn.Index);
-        Assert.Null(decided.Largest);
-        Assert.Empty(decided.Moves);
     }
 
     [Fact]
@@ -152,7 +115,7 @@ public sealed class DecidedFacts
     public void The_record_known_to_its_end_satisfies_the_headline_of_the_shipped_case()
     {
         var scenario = ScenarioFile.Load("history/bolshevik-party");
-        var trace = Histories.Tell(new RecordedPath().KnownBefore(scenario, scenario.Calendar.Turns)!.Apply(scenario), 1922, 0);
+        var trace = Histories.Tell(new Replay(scenario.Calendar.Until).Apply(scenario), 1922, 0);
 
         Assert.Equal(
             [scenario[scenario.Question!.Holder].Name],
@@ -167,7 +130,6 @@ public sealed class DecidedFacts
             Scenario(),
             AWins,
             Path,
-            seed: 3,
             new DecidedSizes
             {
                 Runs = 150,

@@ -6,7 +6,7 @@ namespace Apparat.Tests;
 public sealed class CompletionFacts : AtTheConsole
 {
     [Theory]
-    [InlineData("apparat li", "lint", "list")]
+    [InlineData("apparat li", "lint")]
     [InlineData("/usr/bin/apparat exp", "explain")]
     [InlineData("apparat lint --fail", "--fail-on")]
     [InlineData("apparat lint x.yaml --fail-on e", "error")]

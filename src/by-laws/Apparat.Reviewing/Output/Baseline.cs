@@ -23,8 +23,6 @@ internal sealed record Baseline(ImmutableArray<Accepted> Entries)
     /// <summary>By the file of a document, the title under which its entries were saved, where no saved file name leads to them.</summary>
     internal ImmutableDictionary<string, string> FormerTitles { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    private bool IsPartlyRenewed => !Documents.IsEmpty || Entries.Any(entry => entry.File.Length > 0);
-
     /// <summary>Reads a baseline.</summary>
     /// <exception cref="BaselineException">It is no baseline, or an entry lacks its fingerprint, reason or owner.</exception>
     public static Baseline Read(string file, string text)
@@ -55,12 +53,6 @@ internal sealed record Baseline(ImmutableArray<Accepted> Entries)
         var later = charter.Result.Findings.Where(one => !known.Kinds.Contains(KindOf(one)) && !accepted.ContainsKey(one.Fingerprint));
         return accepted.SetItems(later.Select(one => KeyValuePair.Create(one.Fingerprint, SinceUpgrade(one))));
     }
-
-    /// <summary>Whether nothing tells which release last checked a charter, so that an upgrade may be the cause of a new finding.</summary>
-    internal bool LacksReleaseOf(LintedCharter charter) => Release is null && (!IsPartlyRenewed || EntriesOf(charter).Any(AwaitsRenewal));
-
-    /// <summary>Whether an entry for one document lacks both its file and the release that wrote it.</summary>
-    internal bool AwaitsRenewal(Accepted entry) => Release is null && entry is { Charter: not "", File: "" };
 
     /// <summary>The entries that hold for a charter, first those with a reason, and of them those of its own file.</summary>
     internal IEnumerable<Accepted> EntriesOf(LintedCharter charter) =>

@@ -73,7 +73,6 @@ internal sealed class DecidedCommand(Terminal terminal)
                         k,
                         parse.GetValue(study.Seed),
                         sizes,
-                        divisions: null,
                         runner,
                         progress,
                         cancel

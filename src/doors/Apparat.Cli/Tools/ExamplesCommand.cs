@@ -9,7 +9,6 @@ internal sealed class ExamplesCommand(Terminal terminal)
     {
         var json = SharedOptions.Json();
         var command = new Command("examples", "List the examples that come with Apparat, with the command for each.") { json };
-        command.Aliases.Add("list");
         command.SetAction(parse =>
         {
             if (parse.GetValue(json))

@@ -21,7 +21,6 @@ public static class WhenDecided
     /// <param name="run">The number of the simulated run to follow; null for the first.</param>
     /// <param name="seed">Seed of all chance.</param>
     /// <param name="sizes">How fine and how many.</param>
-    /// <param name="divisions">Not used: a simulated run has its own votes.</param>
     /// <param name="runner">Runs the simulations; null for the threads of this machine.</param>
     /// <param name="progress">Told how far the runs have come.</param>
     /// <param name="cancel">When cancelled, the answer uses the finished runs and says so.</param>
@@ -31,7 +30,6 @@ public static class WhenDecided
         int? run,
         ulong seed,
         DecidedSizes sizes,
-        IReadOnlyList<RecordedDivision>? divisions = null,
         IEnsembleRunner? runner = null,
         IProgress<EnsembleProgress>? progress = null,
         CancellationToken cancel = default
@@ -57,7 +55,7 @@ public static class WhenDecided
     )
     {
         var trace = Histories.Tell(scenario, seed, run);
-        var study = new DecidedStudy(scenario, said, new SimulatedPath(seed, run), seed, sizes, MovesAt);
+        var study = new DecidedStudy(scenario, said, new PathOfHistory(seed, run), sizes, MovesAt);
         var answer = await Explain.Answer(study, set, runner, progress, cancel).ConfigureAwait(false);
         return (answer, SimulatedActs(scenario, trace, answer.TurningPoints));
 

@@ -7,8 +7,7 @@ namespace Apparat.Studies;
 /// How often the statement holds with this month known (first) and with only what came before known (second), with new random draws: the
 /// largest of many jumps looks too large with the draws that selected it.
 /// </param>
-/// <param name="ByDefinition">Whether the record itself brings it about in that month: then it turns by definition, and tells nothing.</param>
-public sealed record TurningPoint(Turn Turn, DateOnly Day, Difference Jump, bool ByDefinition = false)
+public sealed record TurningPoint(Turn Turn, DateOnly Day, Difference Jump)
 {
     /// <summary>Whether the jump is clear: its interval excludes 0.</summary>
     public bool IsToldApart => Jump.Change is { IsDefined: true } c && (c.Low > 0 || c.High < 0);
@@ -61,11 +60,8 @@ public sealed record Decided : IAnswer
     /// <summary>Those of them that turned any history at all, the largest first.</summary>
     public required ImmutableArray<TurningPoint> TurningPoints { get; init; }
 
-    /// <summary>The month in which the record itself brings it about; null if there is none among the turning points.</summary>
-    public TurningPoint? BroughtAbout => TurningPoints.FirstOrDefault(t => t.ByDefinition);
-
-    /// <summary>The largest other turning point that is clear; null if there is none.</summary>
-    public TurningPoint? Largest => TurningPoints.FirstOrDefault(t => t is { IsToldApart: true, ByDefinition: false });
+    /// <summary>The largest turning point that is clear; null if there is none.</summary>
+    public TurningPoint? Largest => TurningPoints.FirstOrDefault(t => t.IsToldApart);
 
     /// <summary>Each actor's best single move at the turning points looked at, the largest effect first.</summary>
     public required ImmutableArray<BestMove> Moves { get; init; }
@@ -96,12 +92,6 @@ public sealed record Decided : IAnswer
 
     /// <inheritdoc/>
     public IEnumerable<DeedCount> Deeds => Worlds.Take(1).SelectMany(w => w.Deeds).Concat(Moves.SelectMany(m => m.Effect.Deeds));
-
-    /// <inheritdoc/>
-    public IEnumerable<DateOnly> Branches => Path is RecordedPath ? TurningPoints.Take(1).Select(t => t.Day) : [];
-
-    /// <inheritdoc/>
-    public Estimate? PriorPredictive => Points.IsEmpty || Path is not RecordedPath ? null : Points[0].Value;
 
     /// <inheritdoc/>
     public IEnumerable<(string Name, Estimate Value)> Estimates => Points.Select(p => ($"before {p.Day:yyyy-MM-dd}", p.Value));

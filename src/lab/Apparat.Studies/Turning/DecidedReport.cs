@@ -65,10 +65,9 @@ internal static class DecidedReport
         );
 
     private static string Inputs(Decided a) =>
-        a.Scenario.Sample is not null ? "Every date uses the same inputs, fitted to the record."
-        : a.Path is RecordedPath
-            ? "These results follow from assumed inputs, which have not been fitted to real data. So they show where the record surprises the model, not when the real outcome was decided."
-        : "These results follow from assumed inputs; the model has not been fitted to real data.";
+        a.Scenario.Sample is not null
+            ? "Every date uses the same inputs, fitted to the record."
+            : "These results follow from assumed inputs; the model has not been fitted to real data.";
 
     private static IEnumerable<string> Lead(Decided a)
     {
@@ -87,8 +86,6 @@ internal static class DecidedReport
     {
         if (a.Settled(Settled) is not { } settled)
             return $"In the model, it stays open to the end whether {a.Sentence}. The chance never settles above 90% or below 10%.";
-        if (a.BroughtAbout is { } brought && settled.Day > brought.Day)
-            return $"In the model, it stays open whether {a.Sentence} until {DateText.MonthOf(brought.Day)}, when it really happens.";
         var day = $"{(settled.Day == a.Points[0].Day ? "from the start, on" : "by")} {Figures.Day(settled.Day)}";
         return $"In the model, the outcome is decided {day}. From then on, {a.Sentence} at the end in {(settled.Holds ? "at least 90%" : "at most 10%")} of runs.";
     }
@@ -96,20 +93,18 @@ internal static class DecidedReport
     /// <summary>The largest turn in a sentence, or that no month stands out; null if none was looked at.</summary>
     public static string? Turn(Decided answer)
     {
-        var (before, others) = answer.BroughtAbout is null ? ("", answer.Measured) : (" before that", answer.Measured - 1);
+        var months = answer.Measured;
         return answer.Largest is { } largest
-                ? $"The biggest turning point{before} is {DateText.MonthOf(largest.Day)}: what happened in that month {(largest.Jump.Change.Value < 0 ? "lowers" : "raises")} the chance by {Figures.OfHundred(Figures.Size(largest.Jump.Change))}."
-            : others > 0
-                ? $"No single month{before} stands out as a turning point. {(others == 1 ? "The month that seemed" : $"The {Figures.Count(others)} months that seemed")} to matter most made no more difference than chance when tested with new random draws."
+                ? $"The biggest turning point is {DateText.MonthOf(largest.Day)}: what happened in that month {(largest.Jump.Change.Value < 0 ? "lowers" : "raises")} the chance by {Figures.OfHundred(Figures.Size(largest.Jump.Change))}."
+            : months > 0
+                ? $"No single month stands out as a turning point. {(months == 1 ? "The month that seemed" : $"The {Figures.Count(months)} months that seemed")} to matter most made no more difference than chance when tested with new random draws."
             : null;
     }
 
     private static IEnumerable<ReportBlock> Path(Decided a)
     {
         yield return new Paragraph(
-            a.Path is RecordedPath
-                ? "For each point, everyone has the seats they really had until that day, and everything after it is open. Who is loyal to whom by then is the model's guess."
-                : "For each point, the run is kept as it was until that day. From then on it continues with new random draws."
+            "For each point, the run is kept as it was until that day. From then on it continues with new random draws."
         );
         if (a.Points.IsEmpty)
             yield break;
@@ -125,9 +120,8 @@ internal static class DecidedReport
     // By rank, in the order of days.
     private static IEnumerable<Mark> Marks(Decided a) =>
         a
-            .TurningPoints.Where(t => t is { IsToldApart: true, ByDefinition: false })
+            .TurningPoints.Where(t => t.IsToldApart)
             .Select((t, i) => new Mark(t.Day, $"turning point {i + 1}: {Figures.Month(t.Day)}"))
-            .Concat(a.BroughtAbout is { } b ? [new Mark(b.Day, "it really happens")] : [])
             .OrderBy(m => m.Day);
 
     private static IEnumerable<ReportBlock> Turning(Decided a, IReadOnlyDictionary<Turn, ImmutableArray<string>> acts)
@@ -149,13 +143,10 @@ internal static class DecidedReport
                         t.Jump.Second,
                         t.Jump.First,
                         t.Jump.Change,
-                        (t.ByDefinition ? "it really happens: " : "")
-                            + (
-                                acts.TryGetValue(t.Turn, out var told) && !told.IsEmpty
-                                    ? string.Join("; ", told.Take(MostActs))
-                                        + (told.Length > MostActs ? $"; and {told.Length - MostActs} more" : "")
-                                    : "no notable event"
-                            )
+                        acts.TryGetValue(t.Turn, out var told) && !told.IsEmpty
+                            ? string.Join("; ", told.Take(MostActs))
+                                + (told.Length > MostActs ? $"; and {told.Length - MostActs} more" : "")
+                            : "no notable event"
                     )
                 ),
             ]

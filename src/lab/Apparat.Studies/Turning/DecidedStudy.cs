@@ -25,12 +25,11 @@ internal sealed class DecidedStudy : IStudy<Decided>
         Scenario scenario,
         Statement said,
         PathOfHistory path,
-        ulong seed,
         DecidedSizes? sizes = null,
         Func<TurningPoint, ImmutableArray<PossibleMove>>? moves = null
     )
     {
-        (_scenario, _said, _path, _seed) = (scenario, said, path, path.SeedOf(seed));
+        (_scenario, _said, _path, _seed) = (scenario, said, path, path.SeedOfBranches);
         _sizes = sizes ?? new DecidedSizes();
         _runs = _sizes.Runs;
         _moves = moves ?? (_ => []);
@@ -126,29 +125,17 @@ internal sealed class DecidedStudy : IStudy<Decided>
     private ImmutableArray<TurningPoint> TurningPoints(EnsembleSet soFar) =>
         [
             .. Jumps(soFar)
-                .Select(t => new TurningPoint(new Turn(t), DayOf(t), JumpOf(soFar, t, t + 1, Measuring), IsBroughtAbout(soFar, t)))
+                .Select(t => new TurningPoint(new Turn(t), DayOf(t), JumpOf(soFar, t, t + 1, Measuring)))
                 .Where(t => t.Jump.Counts is { OnlyFirst: > 0 } or { OnlySecond: > 0 })
                 .OrderByDescending(t => Math.Abs(t.Jump.Change.Value))
                 .ThenBy(t => t.Turn.Index),
         ];
 
-    // Where the record itself brings it about nothing can be changed any more.
-    private IEnumerable<TurningPoint> Searched(IEnumerable<TurningPoint> turning) =>
-        (turning.Where(t => !t.ByDefinition).ToList() is var open && open.Count == 0 && _sizes.TriesDeeds ? [FirstDay] : open).Take(
-            _sizes.Searched
-        );
+    private IEnumerable<TurningPoint> Searched(ImmutableArray<TurningPoint> turning) =>
+        (turning.IsEmpty && _sizes.TriesDeeds ? [FirstDay] : turning).Take(_sizes.Searched);
 
     // What chance never turns, a deed still may.
     private TurningPoint FirstDay => new(new Turn(0), DayOf(0), JumpOf(new EnsembleSet(), 0, 0, []));
-
-    // With the month known it first holds at that month's end in every history, and the record is what is known.
-    private bool IsBroughtAbout(EnsembleSet soFar, int turn)
-    {
-        var rows = soFar.Rows(Plan(turn + 1, Measuring));
-        return _path is RecordedPath
-            && rows.Count > 0
-            && _said.Columns.Select(ColumnName.FirstOf).All(c => rows.Has(c) && Array.TrueForAll(rows[c], first => first == turn));
-    }
 
     private IEnumerable<(PossibleMove Move, int Searched)> Best(EnsembleSet soFar, TurningPoint at) =>
         _moves(at)

@@ -1,6 +1,6 @@
 namespace Apparat.Vocabulary;
 
-/// <summary>Everyone votes at random. Every interpretation must predict better than this.</summary>
+/// <summary>Everyone votes at random.</summary>
 [Sentence("votes are tosses of a coin", Example = "votes are tosses of a coin")]
 internal sealed record CoinTosses : Motive
 {
