@@ -59,7 +59,8 @@ public sealed class EngineArchitecture
                 .Sources.Where(s =>
                     running.Any(name => s.Text.Contains(name, StringComparison.Ordinal)) && NamesIn(s.Text).Overlaps(running)
                 )
-                .Select(s => Path.GetFileNameWithoutExtension(s.Path))
+                .Select(s => Path.GetFileName(s.Path).Split('.')[0])
+                .Distinct()
                 .Order(StringComparer.Ordinal)
         );
     }
