@@ -52,6 +52,8 @@ public sealed record ChronicleLine(DateOnly Day, string When, string Kind, strin
 
     /// <summary>The seats that are won or lost by it.</summary>
     internal ImmutableArray<OrganId> Seats { get; init; } = [];
+
+    internal ChronicleLine Saying(string text) => this with { Text = Writing.Capital(text) };
 }
 
 /// <summary>One run as a historian would list it.</summary>

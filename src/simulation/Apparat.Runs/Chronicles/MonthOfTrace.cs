@@ -16,6 +16,27 @@ internal sealed class MonthOfTrace(TraceEntry[] entries)
     /// <summary>The entries that get no line of their own, since another line tells them.</summary>
     public bool[] Silent { get; } = new bool[entries.Length];
 
+    /// <summary>The like entries from a place on that no line has told. They now count as told.</summary>
+    public List<TraceEntry> Take(int from, Func<int, bool> isLike)
+    {
+        var taken = new List<TraceEntry>();
+        for (var at = from; at < entries.Length; at++)
+        {
+            if (Silent[at] || !isLike(at))
+                continue;
+            taken.Add(entries[at]);
+            Silent[at] = true;
+        }
+        return taken;
+    }
+
+    /// <summary>The first seat in a body that the event at a place has filled; null if it filled none.</summary>
+    public TraceEntry? PlacedByEvent(int happened, OrganId body)
+    {
+        var effects = entries.Skip(happened + 1).TakeWhile(e => e.Kind is TraceKind.Placed or TraceKind.Left && e.Clause == default);
+        return effects.Where(e => e.Kind == TraceKind.Placed && e.Organ == body).ToList() is [var first, ..] ? first : null;
+    }
+
     public bool IsFilledByEvent(int at, Scenario scenario) =>
         Array.Exists(_events, earlier => earlier < at && scenario.Events[(int)entries[earlier].Value].Happening.Fills == entries[at].Organ);
 
