@@ -76,8 +76,9 @@ public sealed class KnownResultsFacts : AtTheConsole
     [Trait("Speed", "Slow")]
     public async Task Results_whose_causes_start_on_the_first_day_still_show_them()
     {
-        var scenario = ScenarioFile.Load("history/cpsu-1953/scenario.yaml");
-        var saved = await PrecomputedResults.Make(scenario, null, null, 1, 2, new("", "", []), new LocalRunner(), null, default);
+        const string file = "history/cpsu-1953/scenario.yaml";
+        var scenario = ScenarioFile.Load(file);
+        var saved = await PrecomputedResults.Make(file, scenario, null, 1, 2, new("", "", []), new LocalRunner(), null, default);
         var versions = saved.Versions.ToDictionary();
         foreach (var cause in new AnswerVariants(scenario, null, 1, new()).Causes)
             versions.Remove(cause.Plan.WorldName);

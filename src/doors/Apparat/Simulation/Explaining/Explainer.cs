@@ -118,11 +118,10 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
 
     private async Task<ExplainResult> Renew(Scenario scenario, CaseAnswer answer, FitResult? fit, int runs, Frame frame)
     {
-        var scenes = ScenesFile.Beside(_name, scenario);
         var made = await PrecomputedResults.Make(
+            _name,
             scenario,
             fit,
-            scenes,
             request.Seed,
             runs,
             frame,

@@ -41,11 +41,12 @@ internal sealed record PrecomputedResults(
     public static string OutOfDate(string name) => NotUsed(name, "are out of date");
 
     /// <summary>Simulates the whole study and every version that is saved.</summary>
+    /// <param name="file">The scenario's file, beside which its scenes lie.</param>
     /// <exception cref="OperationCanceledException">It was cancelled.</exception>
     public static async Task<PrecomputedResults> Make(
+        string file,
         Scenario scenario,
         FitResult? fit,
-        SceneList? scenes,
         ulong seed,
         int runs,
         Frame frame,
@@ -54,6 +55,7 @@ internal sealed record PrecomputedResults(
         CancellationToken cancel
     )
     {
+        var scenes = ScenesFile.Beside(file, scenario);
         var (set, sizes) = (new EnsembleSet(), AnswerVariants.SizesOfTheStudy(scenario, new ExplainSizes().For(runs)));
         var answer = await Explain.Answer(Explain.Study(scenario, fit, seed, sizes), set, runner, progress, cancel).ConfigureAwait(false);
         var trials = new AnswerVariants(scenario, fit, seed, sizes);
