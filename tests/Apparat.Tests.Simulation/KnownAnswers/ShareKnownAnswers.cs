@@ -28,7 +28,6 @@ public sealed class ShareKnownAnswers
         {
             var set = row["coalition_1based"].Split(' ').Sum(i => 1 << (int.Parse(i) - 1));
             Assert.Equal(PublishedTable.Number(row["shapley_interaction"]), game.ShapleyInteraction(set), 1e-12);
-            Assert.Equal(PublishedTable.Number(row["banzhaf_interaction"]), game.BanzhafInteraction(set), 1e-12);
             if (int.PopCount(set) == 1)
                 Assert.Equal(PublishedTable.Number(row["shapley_interaction"]), game.Shapley()[int.Log2(set)], 1e-12);
         }

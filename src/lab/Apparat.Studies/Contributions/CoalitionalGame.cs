@@ -18,26 +18,16 @@ internal sealed record CoalitionalGame(ImmutableArray<double> Values)
     /// <summary>The Shapley interaction index of a set of factors.</summary>
     public double ShapleyInteraction(int set)
     {
-        var s = BitOperations.PopCount((uint)set);
-        return Interaction(set, t => Factorial(Factors - t - s) * Factorial(t) / Factorial(Factors - s + 1));
-    }
-
-    /// <summary>The Banzhaf interaction index of a set of factors.</summary>
-    public double BanzhafInteraction(int set)
-    {
-        var others = Factors - BitOperations.PopCount((uint)set);
-        return Interaction(set, _ => 1.0 / (1 << others));
-    }
-
-    private double Interaction(int set, Func<int, double> weight)
-    {
+        var size = BitOperations.PopCount((uint)set);
         var sum = 0.0;
         for (var outside = 0; outside < Values.Length; outside++)
         {
             if ((outside & set) == 0)
-                sum += weight(BitOperations.PopCount((uint)outside)) * Derivative(set, outside);
+                sum += Weight(BitOperations.PopCount((uint)outside)) * Derivative(set, outside);
         }
         return sum;
+
+        double Weight(int others) => Factorial(Factors - others - size) * Factorial(others) / Factorial(Factors - size + 1);
     }
 
     /// <summary>The discrete derivative: the alternating sum over the parts of a set, all else as in <paramref name="outside"/>.</summary>

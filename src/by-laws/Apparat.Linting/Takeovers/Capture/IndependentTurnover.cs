@@ -31,14 +31,6 @@ internal static class IndependentTurnover
         return harmonic / Rate(turnover);
     }
 
-    /// <summary>Months until the expected share replaced passes k/n; infinite for all seats.</summary>
-    /// <remarks>Findings report the exact mean; this is a closed-form approximation of it.</remarks>
-    public static double MeanField(int seats, int needed, double turnover)
-    {
-        Check(seats, needed, turnover);
-        return needed == seats ? double.PositiveInfinity : -StableMath.Log(1 - ((double)needed / seats)) / Rate(turnover);
-    }
-
     private static double Rate(double turnover) => -StableMath.Log(1 - turnover);
 
     private static void Check(int seats, int needed, double turnover)

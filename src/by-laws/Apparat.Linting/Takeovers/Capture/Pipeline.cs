@@ -52,9 +52,6 @@ internal sealed class Pipeline(ImmutableArray<PipelineNode> nodes)
         }
     }
 
-    /// <summary>The first month in which a node's share is above a quota; null if it is not within <paramref name="atMost"/> months.</summary>
-    public int? FirstAbove(int node, double quota, int atMost = Longest) => FirstWhen(s => s[node] > quota, atMost);
-
     /// <summary>The first month in which something is true of the shares; null if it is not within <paramref name="atMost"/> months.</summary>
     public int? FirstWhen(Func<double[], bool> holds, int atMost = Longest)
     {

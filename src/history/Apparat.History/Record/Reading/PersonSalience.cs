@@ -22,9 +22,6 @@ internal sealed class PersonSalience(NamedEntity? holder, UnknownPersonFinder st
 
     public bool IsEmpty => _people.Count == 0;
 
-    /// <summary>The man who is most in mind.</summary>
-    public NamedEntity? Topic => Men.MaxBy(Of) ?? holder;
-
     /// <summary>The woman who is most in mind.</summary>
     public NamedEntity? Woman => Known.Where(n => n.IsWoman).MaxBy(Of);
 
