@@ -5,6 +5,9 @@ internal interface IStandingChange
 {
     PersonId Person { get; }
 
-    /// <summary>Whether the person dies.</summary>
+    /// <summary>Whether the person dies, or is counted as dead.</summary>
     bool IsDeath => false;
+
+    /// <summary>Whether they are only counted so, because the simulation has no prison.</summary>
+    bool IsArrest => false;
 }

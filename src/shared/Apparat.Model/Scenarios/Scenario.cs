@@ -199,6 +199,11 @@ public sealed record Scenario
     /// <summary>The scenario with every seat simulated from the first day, for a question that the <see cref="RealSeats"/> would prejudge.</summary>
     public Scenario WithoutRealSeats() => RealSeats is null ? this : this with { ReplayUntil = null };
 
+    /// <summary>Whether the first event that takes a person out for good is an arrest. Their standing is then that of the dead.</summary>
+    internal bool EndsInArrest(PersonId person) =>
+        Events.Where(e => e.Happening is IStandingChange { IsDeath: true } end && end.Person == person).MinBy(e => e.Date)?.Happening
+            is IStandingChange { IsArrest: true };
+
     private Rule? InForceOf(string name, Rule rule)
     {
         if (StruckAtFirst(name) is { } struck)

@@ -304,10 +304,7 @@ internal sealed class TraceEntryWording
         return IsByPolice(e) ? Exile([e.Person]) : $"{Name(e.Person)} {(IsArrest(e) ? "is out of politics" : Stands(before, now))}.";
     }
 
-    /// <summary>The simulation has no prison, and counts an arrested person as dead.</summary>
-    public bool IsArrest(TraceEntry stood) =>
-        (Standing)(int)stood.Value == Standing.Dead
-        && _scenario.Events.Any(one => one.Happening is Vocabulary.IsArrested arrest && arrest.Person == stood.Person);
+    public bool IsArrest(TraceEntry stood) => (Standing)(int)stood.Value == Standing.Dead && _scenario.EndsInArrest(stood.Person);
 
     public static bool IsByPolice(TraceEntry e) =>
         e is { Kind: TraceKind.Stood, Value: (int)Standing.Exiled, By.IsNone: true } && !string.IsNullOrEmpty(e.Clause.Text);

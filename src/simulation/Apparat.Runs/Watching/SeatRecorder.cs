@@ -1,5 +1,3 @@
-using Apparat.Vocabulary;
-
 namespace Apparat.Runs;
 
 /// <summary>Writes down, at the end of each month of a told run, who sits in the bodies of a machine and whom they follow.</summary>
@@ -158,10 +156,8 @@ internal sealed class SeatRecorder(Machine machine, Scenario world) : IRunObserv
         Fingerprints.Add(state.Fingerprint);
     }
 
-    // The simulation counts an arrested person as dead, but they have fallen.
     private bool HasDied(SimulationState state, PersonId person) =>
-        state.Population.Standing[person.Index] == Standing.Dead
-        && !world.Events.Any(e => e.Happening is IsArrested arrest && arrest.Person == person);
+        state.Population.Standing[person.Index] == Standing.Dead && !world.EndsInArrest(person);
 
     private IEnumerable<int> ChangedSides(SimulationState state, IEnumerable<BranchDelegation> delegations) =>
         from sent in delegations

@@ -9,6 +9,8 @@ internal sealed record IsArrested(PersonId Person) : Happening, IStandingChange
 {
     bool IStandingChange.IsDeath => true;
 
+    bool IStandingChange.IsArrest => true;
+
     public override void Happen(WorldView now, WorldEdit edit)
     {
         if (!now.IsAlive(Person))
