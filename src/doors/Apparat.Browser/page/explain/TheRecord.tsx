@@ -1,8 +1,9 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { ExplanationView, Prominence, RecordEntry, TimeLine } from "../engine/calls";
-import { amendAddress, useAddress } from "../shell/address";
+import { address, amendAddress, useAddress } from "../shell/address";
 import { useDraft } from "../shell/draft";
 import { FromTheRecord, longestLine } from "./AskTheRecord";
+import { runPart } from "./choice";
 import { checkAsEssay } from "./Essay";
 import { matching } from "./search";
 import { Passages } from "./Passages";
@@ -145,7 +146,7 @@ function Lanes({ timeLine, at, marked, onScrub }: { timeLine: TimeLine; at: numb
           max={months.length - 1}
           value={at}
           onInput={(e) => onScrub(e.currentTarget.valueAsNumber)}
-          onChange={(e) => amendAddress({ month: months[e.currentTarget.valueAsNumber]!.id, find: "" })}
+          onChange={(e) => amendAddress({ ...runPart(address()), month: months[e.currentTarget.valueAsNumber]!.id, find: "" })}
         />
         <div class="cursor" style={left(at + 0.5)} />
       </div>

@@ -10,7 +10,7 @@ export const firstRun = explanation.watch.view.pair.left!.run;
 /** Version 0.10.0 wrote `luck` for the run, and nothing if it was the one that it showed first. Its addresses play its simulation. */
 export const earlier = { firstRun: 966, scenario: `${scenario}/recorded-0.10` };
 
-export const isEarlier = (at: Address) => !at.run && !!(at.luck || at.month);
+export const isEarlier = (at: Address) => !at.run && !!(at.luck || at.month || at.if || at.off || at.change);
 
 export function monthIn(id?: string) {
   const month = months.findIndex((one) => one.id === id);
@@ -22,7 +22,7 @@ export function runIn(at: Address) {
   return /^\d{1,9}$/.test(number) ? Number(number) : first;
 }
 
-/** The part of an address that names a run of the simulation which is shown. Every address with a month must have it. */
+/** The part of an address that names a run of the simulation which is shown. Every address with a month or a change must have it. */
 export const runPart = (at: Address, run = runIn(at)): Address => (isEarlier(at) ? { luck: String(run) } : { run: String(run) });
 
 export function choiceIn(at: Address): ChangeChoice {
