@@ -49,14 +49,15 @@ public sealed class TwoSuccessionsFacts : AtTheConsole
     }
 
     [Fact]
-    public void The_run_that_tell_picks_has_the_real_order_and_loyal_supporters()
+    public void The_run_that_tell_picks_has_the_real_order_and_hides_no_deserter()
     {
         var saved = PrecomputedResults.Read("history/bolshevik-party/recorded.yaml")!;
         var run = Histories.Tell(Stalin.With(Stalin.RealSeats), saved.Seed, saved.ClosestRun!.Value);
 
         int[] falls = [Fall("Kamenev"), Fall("Zinoviev"), Fall("Trotsky"), Fall("Bukharin")];
         Assert.Equal(falls.Order(), falls);
-        Assert.Equal(0, ClosestRun.Desertions(run));
+        var namesDeserters = saved.Search!.Departures.Any(one => one.Scene == "Voroshilov and Ordzhonikidze never deserted Stalin");
+        Assert.Equal(ClosestRun.Desertions(run) > 0, namesDeserters);
 
         int Fall(string name) =>
             run.Entries.Last(e => e.Kind == TraceKind.Left && e.Organ == Stalin.Question!.Prize && run.Names[e.Person] == name).Turn.Index;

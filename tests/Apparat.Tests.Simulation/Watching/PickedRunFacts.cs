@@ -1,4 +1,6 @@
 using System.Text;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace Apparat.Tests;
 
@@ -16,20 +18,73 @@ public sealed class PickedRunFacts : AtTheConsole
         var (scenario, saved) = (ScenarioFile.Load(name), PrecomputedResults.Read(name)!);
         var list = ScenesFile.Beside(name, scenario)!;
 
-        var found = SceneSearch.Fullest(
-            scenario.With(scenario.RealSeats),
-            saved.Seed,
-            list.Scenes,
-            [saved.ClosestRun!.Value],
-            null,
-            default
-        );
+        var watcher = new SceneWatcher(new(scenario.With(scenario.RealSeats)), [.. list.Scenes, .. list.Details], () => int.MaxValue);
 
-        Assert.Equal(saved.Search!.Lacks, found.Single().Value.Select(scene => scene.Name));
-        Assert.Equal((list.Runs, list.Scenes.Length), (saved.Search.Runs, saved.Search.Scenes));
-        var told = await Say("tell", name);
-        Assert.All(saved.Search.Lacks, scene => Assert.Contains(scene, told, StringComparison.Ordinal));
-        Assert.Matches($"of {Figures.Count(list.Runs)} (other )?runs ha(s|ve) that many", told);
+        var departures = watcher.DeparturesIn(saved.Seed, saved.ClosestRun!.Value);
+
+        Assert.Equal(saved.Search!.Departures, departures);
+        var had = list.Scenes.Count(scene => !departures.Any(one => one.Scene == scene.Name));
+        Assert.Equal((list.Runs, list.Scenes.Length, had), (saved.Search.Runs, saved.Search.Scenes, saved.Search.Has));
+        var (told, whole) = (await Say("tell", name), await Say("tell", name, "--all"));
+        foreach (var first in departures.DistinctBy(one => one.Scene))
+        {
+            var line = $@"{DateText.MonthOf(first.Day)}\. In reality, [^.]*{Regex.Escape(first.Scene)}";
+            Assert.Matches(line, told);
+            Assert.Matches(line, whole);
+        }
+        Assert.Matches($"of {Figures.Count(list.Runs)} runs ha(s|ve) that many", told);
+        Assert.Equal(saved.ClosestRun >= list.Runs, told.Contains("came from a longer search", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("--run", "1")]
+    [InlineData("--with", "strike C41")]
+    public async Task Another_run_is_not_held_against_the_record(string option, string value) =>
+        Assert.DoesNotContain("In reality", await Say("tell", Stalin, option, value), StringComparison.Ordinal);
+
+    [Fact]
+    public async Task A_saved_picture_names_each_departure_in_its_month_and_counts_the_runs_of_the_answer()
+    {
+        var (saved, page) = (PrecomputedResults.Read(Khrushchev)!, Path("run.html"));
+
+        await Run("tell", Khrushchev, "--html", page);
+
+        var script = (await File.ReadAllTextAsync(page, TestContext.Current.CancellationToken)).Split("id=\"watch-view\"")[1];
+        var view = JsonNode.Parse(script[(script.IndexOf('>', StringComparison.Ordinal) + 1)..].Split("</script>")[0])!;
+        var corrections = view["corrections"]!
+            .AsArray()
+            .ToDictionary(one => (string)view["stage"]!["months"]![(int)one!["month"]!]!["id"]!, one => (string)one!["text"]!);
+        Assert.NotEmpty(saved.Search!.Departures);
+        foreach (var (day, scene) in saved.Search.Departures)
+        {
+            Assert.Contains(scene, corrections[Figures.Month(day)], StringComparison.Ordinal);
+            Assert.Contains(scene, (string)view["picked"]!, StringComparison.Ordinal);
+        }
+        Assert.Equal([saved.Runs, saved.Runs], view["fates"]!.AsObject().Select(side => (int)side.Value!["runs"]!));
+    }
+
+    // The months are those of "tell stalin --run 567960121" and "tell khrushchev --run 10234127".
+    [Theory]
+    [InlineData(Stalin, "{from: 1926-01, until: 1926-12, happens: Kirov takes over Leningrad}", "1926-12 1929-06")]
+    [InlineData(Stalin, "{from: 1925-01, until: 1925-12, happens: Kaganovich takes over Ukraine}", "1924-06")]
+    [InlineData(Stalin, "{in: 1927-10, happens: Trotsky is expelled}", "")]
+    [InlineData(Stalin, "{never: [Bukharin is expelled, Bukharin is exiled]}", "1929-04 1929-05")]
+    [InlineData(Stalin, "{until: 1928-12, happens: Zinoviev is readmitted}", "1928-12")]
+    [InlineData(Stalin, "{from: 1925-12, never: Kaganovich follows Bukharin}", "1925-12")]
+    [InlineData(Stalin, "{from: 1925-02, never: Trotsky allies with Zinoviev}", "1926-11")]
+    [InlineData(Stalin, "{from: 1925-12, never: [Kamenev deserts Stalin, Molotov deserts Stalin]}", "1925-12")]
+    [InlineData(Khrushchev, "{from: 1957-01, never: Malenkov votes to remove Khrushchev}", "1957-05")]
+    [InlineData(Khrushchev, "{in: 1957-05, happens: Bulganin votes to remove Khrushchev}", "1957-05")]
+    [InlineData(Khrushchev, "{from: 1957-01, never: a newcomer to Presidium votes to remove Khrushchev}", "1957-05")]
+    public void A_run_departs_when_something_comes_too_early_too_late_or_wrongly(string name, string scene, string months)
+    {
+        var scenario = ScenarioFile.Load(name);
+        var list = ScenesFile.Read("my.scenes.yaml", Encoding.UTF8.GetBytes($"search: 1\nscenes:\n  a scene: {scene}\n"), scenario);
+        var watcher = new SceneWatcher(new(scenario.With(scenario.RealSeats)), list.Scenes, () => int.MaxValue);
+
+        var departures = watcher.DeparturesIn(1922, name == Stalin ? 567960121 : 10234127);
+
+        Assert.Equal(months, string.Join(' ', departures.Select(one => Figures.Month(one.Day))));
     }
 
     [Fact]
@@ -57,6 +112,7 @@ public sealed class PickedRunFacts : AtTheConsole
         Assert.Equal(("Zinoviev", "Zinoviev"), Boss("Leningrad", "1925-12"));
         Assert.Contains("At the congress, Leningrad backs Zinoviev.", run.Months[At("1925-12")].Event!.Text, StringComparison.Ordinal);
         Assert.Contains(run.Months[At("1926-01")..], month => month.Event?.Text.Contains("Kirov becomes boss of Leningrad") == true);
+        Assert.Equal(("Kirov", "Stalin"), Boss("Leningrad", "1926-12"));
         Assert.Empty(Out("1925-11"));
         Assert.Equal(["Kamenev", "Trotsky", "Zinoviev"], Out("1927-12").Order());
         Assert.Contains(run.Months, month =>
@@ -64,7 +120,11 @@ public sealed class PickedRunFacts : AtTheConsole
         );
         Assert.Equal((false, true), (Out("1928-01").Contains("Bukharin"), Out("1929-12").Contains("Bukharin")));
         Assert.StartsWith("Stalin wins", run.Ending, StringComparison.Ordinal);
-        Assert.InRange(run.Followed!.Person, 0, stage.People.Length - 1);
+        Assert.Equal("Kaganovich", stage.People[run.Followed!.Person]);
+        var dots = run.Seats.Where(dot =>
+            dot.Person == run.Followed.Person && dot.From <= run.Followed.Voted && run.Followed.Voted <= dot.Until
+        );
+        Assert.Equal(["Stalin"], dots.Select(dot => Leader(dot.Follows)).Distinct());
 
         int At(string month) => Array.FindIndex(stage.Months, one => one.Id == month);
 
@@ -101,6 +161,17 @@ public sealed class PickedRunFacts : AtTheConsole
         var beria = Array.FindIndex(stage.Leaders, leader => stage.People[leader.Person] == "Beria");
 
         Assert.Equal("1953-06", stage.Months[Array.FindIndex(run.Months, month => month.Fallen.Contains(beria))].Id);
+    }
+
+    [Fact]
+    public void A_death_before_the_arrest_is_a_death()
+    {
+        var scenario = ScenarioFile.Load(Khrushchev);
+        var beria = scenario.Cast.People.Single(person => person.Name == "Beria").Id;
+
+        var dead = scenario.With(ScenarioFile.Change(scenario, ScenarioFile.Changes(["Beria dies on 1953-05-01"]), []));
+
+        Assert.Equal((true, false), (scenario.EndsInArrest(beria), dead.EndsInArrest(beria)));
     }
 
     [Fact]

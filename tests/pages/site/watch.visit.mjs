@@ -135,13 +135,18 @@ await visit(host, async (page, { inspect, settled }) => {
   const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
   console.log(`  the first pair plays after ${(bytes / 1e6).toFixed(3)} MB`);
   assert.ok(bytes <= 600_000 && !host.sent.some(({ path }) => /engine-(?!explanation)/.test(path)));
-  assert.match(await page.locator(".origin").innerText(), /picked because it has all 10 real scenes.* of [\d,]+ runs/);
+  assert.match(await page.locator(".origin").innerText(), /picked because it has all 10 main scenes.* of [\d,]+ runs/);
   assert.match((await page.locator(".many-runs").allInnerTexts()).join(), /wins [\d.]+% of 1,000 runs.*wins [\d.]+% of 1,000 runs/s);
 
   const first = told(stalin);
   await recount(page, 0, first, everyMonth(first));
   await readCards(page, first, [25, 44, 68]);
   await checkLegible(page, congressesAndVotes(first));
+  await slider(page).fill("81");
+  assert.match(
+    await page.locator(".correction").innerText(),
+    /^January 1929, unlike the run .*In reality, .*Rykov and Tomsky stayed until 1930/,
+  );
   await slider(page).fill("43");
   await button(page, "Play").press("ArrowRight");
   await page.waitForURL(/month=1925-12/);
@@ -167,7 +172,7 @@ await visit(host, async (page, { inspect, settled }) => {
   // On a phone, a link to a card or a what-if shows its figure at once.
   await page.setViewportSize(screens[1]);
   for (const link of ["part=cards&off=1", "part=what-if&if=What+if+Trotsky+had+been+General+Secretary%3F"]) {
-    await page.evaluate((link) => (location.hash = `page=explain&${link}`), link);
+    await page.evaluate((link) => (location.hash = `page=explain&${link}`), `${link}&run=${first.run.run}`);
     const figure = page.locator(".open-part .flip [aria-pressed=true]", { hasText: /With the change.*wins [\d.]+% of 1,000 runs/ });
     await page.waitForFunction(isInSight, await figure.elementHandle());
   }
@@ -203,9 +208,14 @@ await visit(host, async (page, { inspect, settled }) => {
   await page.getByText("which was not picked").waitFor();
 
   // Version 0.10.0 wrote no run into the address of its first pair.
-  await page.evaluate(() => (location.hash = "page=explain&month=1925-12"));
-  await page.locator('.party[data-fingerprint="cb6507de3dc14a0c19b8c7e8cf54b26c"]').waitFor();
-  await page.getByText("This link is from an earlier version").waitFor();
+  for (const link of ["month=1925-12", "part=what-if&if=What+if+the+secret+police+had+stayed+out+of+the+party%27s+quarrels%3F"]) {
+    await page.evaluate((link) => (location.hash = `page=explain&${link}`), link);
+    await page.locator('.party[data-fingerprint="cb6507de3dc14a0c19b8c7e8cf54b26c"]').first().waitFor();
+    await page.getByText("This link is from an earlier version").waitFor();
+    assert.equal(await page.locator(".correction").count(), 0);
+    await button(page, "Show today’s run").click();
+    await page.locator(`.party[data-fingerprint="${first.run.fingerprint}"]`).first().waitFor();
+  }
 
   await page.evaluate(() => (location.hash = "page=explain&change=unite&from=1923-01"));
   await page.getByRole("alert").filter({ hasText: "can begin only from February 1924" }).waitFor();

@@ -36,17 +36,22 @@ internal sealed class SavedPicture(string name, MachineWatcher watcher)
             .Where(results.Versions.ContainsKey)
             .Distinct()
             .ToDictionary(name => name, name => results.Versions[name]);
-        return Markup(watcher.View(pair, results.ToldRun, results.WhyPicked, Real(votes), counted));
+        return Markup(watcher.View(pair, results.ToldRun, results.Pick, Real(votes), counted));
     }
 
-    /// <summary>Any pair. The runs beneath it are simulated.</summary>
+    /// <summary>Any pair. The runs beneath a side are those of the answer, if it has saved them; else they are simulated.</summary>
     /// <exception cref="OperationCanceledException">It was cancelled.</exception>
-    public async Task<Html> Of(VersionPair pair, int run, string? whyPicked, CancellationToken cancel)
+    public async Task<Html> Of(VersionPair pair, int run, RunPick? pick, CancellationToken cancel)
     {
-        var counted = new Dictionary<string, RunOutcomes>();
+        var (saved, counted) = (PrecomputedResults.Read(name), new Dictionary<string, RunOutcomes>());
         foreach (var version in Machine.Scenario.Question is null ? [] : new[] { pair.Before, pair.After })
-            counted[version.WorldName] = await MachineWatcher.Simulate(version, 0, MachineWatcher.CountedRuns, progress: null, cancel);
-        return Markup(watcher.View(pair, run, whyPicked, Real(Recount.Of(name, Machine.Scenario, cancel)), counted));
+        {
+            counted[version.WorldName] =
+                saved is not null && await IsSaved(version, saved, cancel)
+                    ? saved.Versions[version.WorldName]
+                    : await MachineWatcher.Simulate(version, 0, MachineWatcher.CountedRuns, progress: null, cancel);
+        }
+        return Markup(watcher.View(pair, run, pick, Real(Recount.Of(name, Machine.Scenario, cancel)), counted));
     }
 
     public JsonObject ToJson(EnsemblePlan version, int run) =>
@@ -55,6 +60,12 @@ internal sealed class SavedPicture(string name, MachineWatcher watcher)
             ["stage"] = JsonSerializer.SerializeToNode(Machine.Stage, PictureJson.Default.Stage),
             ["run"] = JsonSerializer.SerializeToNode(watcher.Record(version, run), PictureJson.Default.RunRecord),
         };
+
+    // A version's name does not say whether it has the recorded start.
+    private async Task<bool> IsSaved(EnsemblePlan version, PrecomputedResults saved, CancellationToken cancel) =>
+        saved.Seed == version.Seed
+        && version.Scenario.ReplayUntil == Machine.Scenario.ReplayUntil
+        && await saved.Holds(version.Scenario, fit: null, [version], cancel);
 
     private RealEvent[] Real(Recount? votes) => RealEvent.Of(Machine, votes, LoadedScenario.FilesBeside(name));
 

@@ -65,7 +65,7 @@ internal sealed class TellCommand(Terminal terminal)
         }
         else if (parse.GetValue(_json))
         {
-            terminal.SayAll(told.Start.Notes);
+            terminal.SayAll(told.NotesInFull);
             var json = told.ToJson(isWhole, picture?.ToJson(told.Start.Plan, told.Start.Run));
             terminal.Write(VoteExplanationOutput.AddTo(json, voter is null ? [] : told.VotesOf(voter)));
         }
@@ -89,7 +89,7 @@ internal sealed class TellCommand(Terminal terminal)
         var pair = told.Change is null
             ? new ChangeMenu(picture.Machine, start.Plan.Seed).WithoutPowers()
             : new(Writing.Capital(told.Change.InWords(scenario)), string.Join(' ', start.Notes), "", start.Unchanged, start.Plan);
-        var markup = await picture.Of(pair, start.Run, start.WhyPicked, cancel);
+        var markup = await picture.Of(pair, start.Run, start.Pick, cancel);
         var saved = terminal.Files.Write(page, MovingPicture.Document(scenario.Question?.Text ?? scenario.Name, markup), force);
         terminal.Say($"Saved the moving picture: {saved}");
     }

@@ -45,13 +45,13 @@ internal sealed class MachineWatcher(Machine machine, GameStoryFile story)
     }
 
     /// <param name="first">The first pair.</param>
-    /// <param name="whyPicked">Why that was picked as close to the record; null if it was not.</param>
+    /// <param name="pick">Why that was picked as close to the record, and what it lacks; null if it was not picked.</param>
     /// <param name="real">What really happened.</param>
     /// <param name="counted">The runs of some versions, by their names.</param>
     public WatchView View(
         VersionPair first,
         int run,
-        string? whyPicked,
+        RunPick? pick,
         RealEvent[] real,
         IEnumerable<KeyValuePair<string, RunOutcomes>> counted
     )
@@ -76,12 +76,15 @@ internal sealed class MachineWatcher(Machine machine, GameStoryFile story)
             Opening(stage),
             string.Join(' ', basis.Where(sentence => sentence.Length > 0)),
             scenario is { Record.Tenures.IsEmpty: true, Question.Scope: var scope } ? string.Join(' ', scope) : "",
-            whyPicked is null ? "" : $"The unchanged run was picked {whyPicked}",
+            pick is null ? "" : $"The unchanged run was picked {pick.Why} {pick.Lacks}".TrimEnd(),
+            [.. (pick?.Departures ?? []).GroupBy(one => machine.MonthOf(one.Day)).Select(Correction)],
             Pair(first, run),
             runs.Where(version => version.Value.Fates.Length > 0)
                 .ToDictionary(version => version.Key, version => RunTally.Of(version.Value.BarOf("", scenario, machine.Holder)))
         );
     }
+
+    private static RealEvent Correction(IGrouping<int, Departure> month) => new(month.Key, Departure.InWords(month));
 
     private string Opening(Stage stage)
     {

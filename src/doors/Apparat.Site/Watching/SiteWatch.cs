@@ -38,7 +38,7 @@ internal sealed record SiteWatch(WatchView View, ulong Seed, DatedOffer[] Offers
         ).ToArray();
         var shown = saved.SelectMany(one => new[] { one.Change.Before, one.Change.After }).ToHashSet();
         var counted = known.Versions.Where(version => shown.Contains(version.Key));
-        var view = watcher.View(menu.WithoutPowers(), known.ClosestRun ?? 0, known.WhyPicked, real, counted);
+        var view = watcher.View(menu.WithoutPowers(), known.ClosestRun ?? 0, known.Pick, real, counted);
         return new(view, known.Seed, menu.Offers, menu.FirstFreeMonth, saved);
 
         RunOutcomes? Saved(Amendment change) => known.Versions.GetValueOrDefault(change.Describe(scenario));

@@ -14,8 +14,8 @@ internal sealed record SimulationResults(AnswerVariants Trials, IReadOnlyDiction
     /// <summary>The unchanged run from which the page follows a vote back.</summary>
     public int ToldRun { get; init; }
 
-    /// <summary>Why that run was picked, to follow "was picked"; null if it is simply the first.</summary>
-    public string? WhyPicked { get; init; }
+    /// <summary>Why that run was picked, and what it lacks; null if it is simply the first.</summary>
+    public RunPick? Pick { get; init; }
 
     /// <summary>That vote, if it came with saved results.</summary>
     public VoteStory? SavedVote { get; init; }

@@ -84,6 +84,9 @@ public sealed record Chronicle(
     /// <summary>The events that really happened, which are marked so.</summary>
     internal ImmutableArray<HistoricalEvent> RealEvents { get; init; } = [];
 
+    /// <summary>What really happened instead, the earliest first. Each follows the events of its month.</summary>
+    internal ImmutableArray<(DateOnly Day, string Text)> Corrections { get; init; } = [];
+
     internal bool IsOnePage { get; init; }
 
     /// <summary>Who holds the prize on the last day; null if the scenario names none, or nobody named does.</summary>

@@ -24,8 +24,13 @@ public static class ChronicleText
             outcomes.Append(chronicle.LastHolders()).OfType<string>()
         );
         List($"How it begins, on {TraceEntryWording.Date(scenario.Calendar.From)}", chronicle.Lead);
+        var corrections = new Queue<(DateOnly Day, string Text)>(chronicle.Corrections);
         foreach (var line in chronicle.Entries)
+        {
+            CorrectBefore(new(line.Day.Year, line.Day.Month, 1));
             text.Append(line.When).Append(IsReal(line) ? " (real). " : ". ").Append(line.WithReason).Append('\n');
+        }
+        CorrectBefore(DateOnly.MaxValue);
         text.Append('\n').Append(chronicle.Closing);
         var recorded = scenario.RecordedStart.SelectMany(episode => episode.Deeds).Where(_ => chronicle.IsOnePage);
         List(
@@ -41,6 +46,12 @@ public static class ChronicleText
 
         bool IsReal(ChronicleLine line) =>
             line.Event is { } told && chronicle.RealEvents.Any(real => (real.Name, real.Date) == (told.Name, told.Date));
+
+        void CorrectBefore(DateOnly day)
+        {
+            while (corrections.TryPeek(out var next) && next.Day < day)
+                text.Append(DateText.MonthOf(next.Day)).Append(". ").Append(corrections.Dequeue().Text).Append('\n');
+        }
 
         void List(string heading, IEnumerable<string> lines)
         {

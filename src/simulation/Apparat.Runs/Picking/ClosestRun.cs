@@ -2,8 +2,8 @@ namespace Apparat.Runs;
 
 /// <summary>
 /// Finds the run that best illustrates the record. First, it must have the most of its case's scenes. Then the contenders must leave the
-/// body that is fought over in their real order. Then it must show the most causes at work, and the holder's known supporters must stay as
-/// loyal as possible. Among such runs, that body has most nearly its real members, turn by turn.
+/// body that is fought over in their real order, and it must have the most details. Then it must show the most causes at work, and the
+/// holder's known supporters must stay as loyal as possible. Among such runs, that body has most nearly its real members, turn by turn.
 /// </summary>
 internal static class ClosestRun
 {
@@ -24,32 +24,23 @@ internal static class ClosestRun
         var done = 0;
         int[] numbers = [.. list.Also.Union(Enumerable.Range(0, list.Runs))];
         var fullest = SceneSearch.Fullest(plan.World, plan.Seed, list.Scenes, numbers, Report, cancel);
-        var run = Among(plan with { Numbers = [.. numbers.Where(fullest.ContainsKey).Take(MostTold)] }, cancel);
+        var (run, departures) = WithMostDetails(
+            plan with
+            {
+                Numbers = [.. numbers.Where(fullest.ContainsKey).Take(MostTold)],
+            },
+            list,
+            cancel
+        );
         var alike = fullest.Keys.Count(number => number < list.Runs);
-        return (run, new(list.Runs, alike, list.Scenes.Length, [.. fullest[run].Select(scene => scene.Name)]));
+        return (run, new(list.Runs, alike, list.Scenes.Length, list.Scenes.Length - fullest[run].Length, departures));
 
         void Report() => progress?.Report(new(++done, numbers.Length, "the search for the scenes"));
     }
 
     /// <summary>Its number, among the runs of a plan and whatever their scenes; the lowest of equals.</summary>
     /// <exception cref="OperationCanceledException">It was cancelled.</exception>
-    public static int Among(EnsemblePlan plan, CancellationToken cancel)
-    {
-        var inBestOrder = Histories
-            .Tell(plan.World, plan.Seed, plan.Numbers)
-            .GroupBy(trace => PairsOutOfOrder(UnlessCancelled(trace)), trace => trace.Number)
-            .MinBy(alike => alike.Key)!;
-        return inBestOrder
-            .Select(number => UnlessCancelled(Histories.TellWithReasons(plan.World, plan.Seed, number)))
-            .Min(trace => (Unseen(trace), Desertions(trace), Distance(trace), trace.Number))
-            .Number;
-
-        Trace UnlessCancelled(Trace trace)
-        {
-            cancel.ThrowIfCancellationRequested();
-            return trace;
-        }
-    }
+    public static int Among(EnsemblePlan plan, CancellationToken cancel) => MostTelling(plan, InBestOrder(plan, cancel), cancel);
 
     /// <summary>The pairs of contenders of whom one really fell first, but in the run falls later or never. They may fall together.</summary>
     public static int PairsOutOfOrder(Trace trace)
@@ -78,14 +69,18 @@ internal static class ClosestRun
             .Select(tie => tie.From)
             .Except(cast.Heads)
             .ToHashSet();
-        return (
-            from vote in trace.Entries
-            where vote is { Kind: TraceKind.Voted, Move.Kind: MoveKind.Removal }
-            let side = vote.Roll!.Lines.FirstOrDefault(line => line.Voter == holder).Side
-            from line in vote.Roll!.Lines
-            where loyal.Contains(line.Voter) && side * (line.Yes - line.No) < 0
-            select line
-        ).Count();
+        return trace
+            .Entries.Where(entry => entry is { Kind: TraceKind.Voted, Move.Kind: MoveKind.Removal })
+            .SelectMany(vote => VotersAgainst(holder, vote))
+            .Count(loyal.Contains);
+    }
+
+    /// <summary>Those who vote against the side that a leader takes; none if that leader has no vote.</summary>
+    public static IEnumerable<PersonId> VotersAgainst(PersonId leader, TraceEntry vote)
+    {
+        var lines = vote.Roll?.Lines ?? [];
+        var side = lines.FirstOrDefault(line => line.Voter == leader).Side;
+        return lines.Where(line => side * (line.Yes - line.No) < 0).Select(line => line.Voter);
     }
 
     /// <summary>How many of these the run lacks: an underrated holder, the police, an exile, and a vote that leads back to a named branch.</summary>
@@ -120,5 +115,33 @@ internal static class ClosestRun
             distance += sitting.Count + real.Count - (2 * real.Count(seat => sitting.Contains(seat.Person)));
         }
         return distance;
+    }
+
+    private static (int Run, Departure[] Departures) WithMostDetails(EnsemblePlan plan, SceneList list, CancellationToken cancel)
+    {
+        var inBestOrder = InBestOrder(plan, cancel);
+        var mostDetailed = SceneSearch.Fullest(plan.World, plan.Seed, list.Details, inBestOrder, afterRun: null, cancel).Keys;
+        var run = MostTelling(plan, mostDetailed, cancel);
+        return (run, new SceneWatcher(new(plan.World), [.. list.Scenes, .. list.Details], () => int.MaxValue).DeparturesIn(plan.Seed, run));
+    }
+
+    private static int[] InBestOrder(EnsemblePlan plan, CancellationToken cancel) =>
+        [
+            .. Histories
+                .Tell(plan.World, plan.Seed, plan.Numbers)
+                .GroupBy(trace => PairsOutOfOrder(UnlessCancelled(trace, cancel)), trace => trace.Number)
+                .MinBy(alike => alike.Key)!,
+        ];
+
+    private static int MostTelling(EnsemblePlan plan, IEnumerable<int> numbers, CancellationToken cancel) =>
+        numbers
+            .Select(number => UnlessCancelled(Histories.TellWithReasons(plan.World, plan.Seed, number), cancel))
+            .Min(trace => (Unseen(trace), Desertions(trace), Distance(trace), trace.Number))
+            .Number;
+
+    private static Trace UnlessCancelled(Trace trace, CancellationToken cancel)
+    {
+        cancel.ThrowIfCancellationRequested();
+        return trace;
     }
 }

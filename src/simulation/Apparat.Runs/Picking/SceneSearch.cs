@@ -3,23 +3,19 @@ namespace Apparat.Runs;
 /// <summary>How the run that is shown first stands to the scenes of its case. Saved results keep it.</summary>
 /// <param name="Runs">How many of the first runs were searched. The run itself may be a later one.</param>
 /// <param name="Alike">How many of them have as many scenes. None has more.</param>
-/// <param name="Scenes">How many scenes the case lists.</param>
-/// <param name="Lacks">The names of those that this run lacks.</param>
-internal sealed record SceneSearch(int Runs, int Alike, int Scenes, string[] Lacks)
+/// <param name="Scenes">How many scenes the case lists, without its details.</param>
+/// <param name="Has">How many of those this run has.</param>
+/// <param name="Departures">Where it is at odds with a scene or a detail.</param>
+internal sealed record SceneSearch(int Runs, int Alike, int Scenes, int Has, Departure[] Departures)
 {
-    /// <summary>What the run has and lacks, and how rare that is, to follow "was picked".</summary>
-    public string InWords
+    /// <summary>What the run with this number has, how rare that is and how it was found, to follow "was picked".</summary>
+    public string InWords(int run)
     {
-        get
-        {
-            var has = Lacks.Length == 0 ? Invariant($"all {Scenes}") : Invariant($"{Scenes - Lacks.Length} of the {Scenes}");
-            var rarity =
-                Alike == 0
-                    ? $"None of {Figures.Count(Runs)} other runs has"
-                    : $"{(2 * Alike < Runs ? "Only " : "")}{Figures.Count(Alike)} of {Figures.Count(Runs)} runs {(Alike == 1 ? "has" : "have")}";
-            var lacks = Lacks.Length == 0 ? "" : $" It lacks {(Lacks.Length == 1 ? "this" : "these")}: {string.Join("; ", Lacks)}.";
-            return $"because it has {has} real scenes that we looked for. {rarity} that many.{lacks}";
-        }
+        var has = Has == Scenes ? Invariant($"all {Scenes}") : Invariant($"{Has} of the {Scenes}");
+        var alike = Alike == 0 ? "None" : $"{(2 * Alike < Runs ? "Only " : "")}{Figures.Count(Alike)}";
+        var rarity = $"{alike} of {Figures.Count(Runs)} runs {(Alike > 1 ? "have" : "has")} that many.";
+        var origin = run < Runs ? "" : " This one came from a longer search.";
+        return $"because it has {has} main scenes that we looked for. {rarity}{origin}";
     }
 
     /// <summary>The runs that lack the fewest scenes, in order, each with those that it lacks. The number of threads changes nothing.</summary>

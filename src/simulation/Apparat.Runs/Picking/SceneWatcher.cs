@@ -11,6 +11,9 @@ internal sealed class SceneWatcher(CompiledScenario compiled, Scene[] scenes, Fu
 
     public Situation Now => _loop.State.Scene;
 
+    public IEnumerable<TraceEntry> VotesOnPeople =>
+        _loop.State.Journal.Trace!.Where(entry => entry is { Kind: TraceKind.Voted, Move.Kind: MoveKind.Removal });
+
     public int LastTurn => _inRun.Count(one => one.IsMissed) > mostLacking() ? -1 : int.MaxValue;
 
     /// <summary>Plays a run. If that is stopped, it gives only the scenes that it had missed by then.</summary>
@@ -20,10 +23,26 @@ internal sealed class SceneWatcher(CompiledScenario compiled, Scene[] scenes, Fu
         return [.. _inRun.Where(one => one.IsMissed).Select(one => one.Scene)];
     }
 
+    /// <summary>Plays a run, and gives each turn in which it is at odds with a scene, the earliest first.</summary>
+    public Departure[] DeparturesIn(ulong seed, int run)
+    {
+        _loop.Play(seed, run, this);
+        var calendar = compiled.Scenario.Calendar;
+        return
+        [
+            .. from one in _inRun
+            from turn in one.TurnsAtOdds
+            orderby turn
+            select new Departure(calendar.FirstDayOf(new(turn)), one.Scene.Name),
+        ];
+    }
+
     public bool Holds(PersonId person, Seat seat) => _loop.State.Seats.Holder[compiled.Flat(seat)] == person.Index;
 
     public bool AreOpposed(PersonId one, PersonId other) =>
         compiled.IsContender(one.Index) && _loop.State.Blocs.AreOpposed(compiled.HeadNumber(one), compiled.HeadNumber(other));
+
+    public bool AreAllied(PersonId one, PersonId other) => IsInBloc(one) && IsInBloc(other);
 
     public PersonId PatronAtCongress(Seat boss) =>
         _loop
@@ -31,15 +50,12 @@ internal sealed class SceneWatcher(CompiledScenario compiled, Scene[] scenes, Fu
             .Select(sent => sent.Patron)
             .FirstOrDefault(PersonId.None);
 
-    // A censure is no removal: it has a position, which is what it costs in esteem.
-    public bool HasVotedToRemove(OrganId body, PersonId target) =>
-        _loop.State.Journal.Votes!.Exists(vote =>
-            vote is { Move: { Kind: MoveKind.Removal, Position: 0 }, Value: > 0 } && vote.Organ == body && vote.Move.Struck.Contains(target)
-        );
+    public bool IsNewcomer(PersonId person, OrganId body) =>
+        person.Index >= compiled.People || !compiled.Scenario[person].Holds.Contains(body);
 
     public void Begin(SimulationState state)
     {
-        (state.Journal.Votes, state.Journal.Delegations) = ([], []);
+        (state.Journal.Trace, state.Journal.Delegations) = ([], []);
         _inRun = Array.ConvertAll(scenes, scene => new SceneInRun(scene, this));
     }
 
@@ -47,11 +63,14 @@ internal sealed class SceneWatcher(CompiledScenario compiled, Scene[] scenes, Fu
     {
         foreach (var scene in _inRun)
             scene.Look(state.Clock.Turn);
-        state.Journal.Votes!.Clear();
+        state.Journal.Trace!.Clear();
         state.Journal.Delegations!.Clear();
     }
 
-    public void End(SimulationState state) => (state.Journal.Votes, state.Journal.Delegations) = (null, null);
+    public void End(SimulationState state) => (state.Journal.Trace, state.Journal.Delegations) = (null, null);
+
+    private bool IsInBloc(PersonId leader) =>
+        compiled.IsContender(leader.Index) && _loop.State.Blocs.Side[compiled.HeadNumber(leader)] == AllianceSide.Bloc;
 
     private sealed class SceneInRun(Scene scene, ISceneView run)
     {
@@ -60,16 +79,29 @@ internal sealed class SceneWatcher(CompiledScenario compiled, Scene[] scenes, Fu
 
         public Scene Scene => scene;
 
-        public bool IsMissed { get; private set; }
+        /// <summary>When something happens that never did, comes too early or too late, or is still missing as its period ends.</summary>
+        public SortedSet<int> TurnsAtOdds { get; } = [];
+
+        public bool IsMissed => TurnsAtOdds.Count > 0;
 
         public void Look(int turn)
         {
-            if (IsMissed || turn > scene.Until.Index)
-                return;
-            foreach (var fact in _happens.Concat(_never))
-                fact.Look(isInPeriod: turn >= scene.From.Index);
-            var isOver = turn == scene.Until.Index;
-            IsMissed = _never.Any(fact => fact.IsSeen) || _happens.Any(fact => !fact.IsSeen && (isOver || fact.HasEnded));
+            var isInPeriod = scene.From.Index <= turn && turn <= scene.Until.Index;
+            foreach (var fact in _never)
+            {
+                var wasSeen = fact.IsSeen;
+                fact.Look(isInPeriod);
+                if (fact.IsSeen && !wasSeen)
+                    TurnsAtOdds.Add(turn);
+            }
+            foreach (var fact in _happens)
+            {
+                var hadEnded = fact.HasEnded;
+                fact.Look(isInPeriod);
+                var isDecidedNow = !hadEnded && (fact.HasEnded || turn == scene.Until.Index);
+                if (isDecidedNow && !fact.IsSeen)
+                    TurnsAtOdds.Add(turn);
+            }
         }
     }
 

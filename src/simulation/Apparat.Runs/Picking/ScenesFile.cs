@@ -30,12 +30,15 @@ internal sealed class ScenesFile
             throw RefusedCallException.At(error.Span, error.Message);
         if (root?["scenes"] is not { Entries: [_, ..] scenes } || root["search"] is not { } search)
             throw new RefusedCallException($"{file} needs \"search\" with a number of runs, and \"scenes\" with at least one scene.");
-        Allow(root, "search", "also", "scenes");
+        Allow(root, "search", "also", "scenes", "details");
         if (!int.TryParse(search.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var runs) || runs is < 1 or > MostRuns)
             throw RefusedCallException.At(search.Span, Invariant($"Write how many runs to search, from 1 to {MostRuns}."));
+        if (root["details"] is { Entries: [] } noScenes)
+            throw RefusedCallException.At(noScenes.Span, "Write the details like the scenes: each with its name, and its sentences below.");
         var reader = new ScenesFile(scenario);
         return new(
             [.. scenes.Select(scene => reader.SceneOf(scene.Key, scene.Value))],
+            [.. (root["details"]?.Entries ?? []).Select(detail => reader.SceneOf(detail.Key, detail.Value))],
             runs,
             [.. OneOrMore(root["also"]).Select(RunNumber)]
         );

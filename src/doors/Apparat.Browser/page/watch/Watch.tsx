@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { RunRecord, RunTally, ShownChange, WatchView } from "../engine/calls";
+import type { RealEvent, RunRecord, RunTally, ShownChange, WatchView } from "../engine/calls";
 import { layOut } from "./layout";
 import { winsInWords } from "./ManyRuns";
 import { campOf, leaderName } from "./seats";
@@ -42,6 +42,7 @@ export function Watch({ view, player, change, from, left, right, tallies, origin
   ];
   // Some changes are compared with another start, of which the first pair says nothing.
   const hasFirstStart = !left || left.version === view.pair.change.before;
+  const corrections = left?.fingerprint === view.pair.left!.fingerprint ? view.corrections : [];
   const spoken = sides.map(({ run, name, begun }) => {
     const told = run && sentenceOf(view, run, month, isPlaying, begun);
     return told && `${name}. ${told.label}, ${stage.months[told.month]!.name}: ${told.text} ${countsInWords(stage, run, month)}`;
@@ -63,7 +64,7 @@ export function Watch({ view, player, change, from, left, right, tallies, origin
       data-bodies={stage.bodies.length}
       onKeyDown={step}
     >
-      <Controls view={view} player={player} from={from} />
+      <Controls {...{ view, player, from, corrections }} unchanged={change.unchangedTitle} />
       <div class="flip" role="group" aria-label="Side">
         {[change.unchangedTitle, change.shortTitle].map((name, side) => (
           <button key={side} aria-pressed={side === shownSide} onClick={() => onFlip(side)}>
@@ -126,13 +127,22 @@ function useRoom() {
   return [frame, room] as const;
 }
 
-function Controls({ view: { stage, real, scope }, player, from }: { view: WatchView; player: Player; from?: number }) {
+interface ControlsProps extends Pick<Props, "view" | "player" | "from"> {
+  /** Where the run on the left departs from the record. */
+  corrections: RealEvent[];
+  /** The title of that run. */
+  unchanged: string;
+}
+
+function Controls({ view: { stage, real, scope }, player, from, corrections, unchanged }: ControlsProps) {
   const { month, isPlaying } = player;
   const last = stage.months.length - 1;
   const at = (place: number) => ({ left: `${(100 * place) / Math.max(1, last)}%` });
   const years = [...stage.months.entries()].filter(([, { id }]) => id.endsWith("-01"));
   const every = Math.ceil(years.length / 8);
   const happened = real.findLast((event) => event.month <= month);
+  const correction = corrections.findLast((event) => event.month <= month);
+  const lastNews = Math.max(happened?.month ?? -1, correction?.month ?? -1);
   return (
     <div class="controls">
       <button class="play-button" onClick={() => (isPlaying ? player.pause() : player.play())}>
@@ -167,14 +177,24 @@ function Controls({ view: { stage, real, scope }, player, from }: { view: WatchV
         </div>
       </div>
       {scope && <p class="scope-line">{scope}</p>}
-      {real.length > 0 && (
-        <p class={happened?.month === month ? "real-line just-now" : "real-line"}>
-          <b>What really happened{happened ? `, ${stage.months[happened.month]!.name}:` : ""}</b>{" "}
-          {happened
-            ? `${happened.text}${happened.tally ? `, by ${happened.tally}` : ""}.`
-            : "is marked on the slider. Below is a simulation."}
-        </p>
-      )}
+      <div class="real-lines">
+        {real.length > 0 && (happened?.month ?? -1) === lastNews && (
+          <p class={happened?.month === month ? "real-line just-now" : "real-line"}>
+            <b>What really happened{happened ? `, ${stage.months[happened.month]!.name}:` : ""}</b>{" "}
+            {happened
+              ? `${happened.text}${happened.tally ? `, by ${happened.tally}` : ""}.`
+              : "is marked on the slider. Below is a simulation."}
+          </p>
+        )}
+        {correction?.month === lastNews && (
+          <p class={correction.month === month ? "real-line correction just-now" : "real-line correction"}>
+            <b>
+              {stage.months[correction.month]!.name}, unlike the run “{unchanged}”:
+            </b>{" "}
+            {correction.text}
+          </p>
+        )}
+      </div>
     </div>
   );
 }

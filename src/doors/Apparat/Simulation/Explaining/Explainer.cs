@@ -158,11 +158,7 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
 
         var tables = study is null ? SimulationResults.InShort(trials, set, frame.Command) : ExplanationReport.OfTheRuns(study, frame);
         // The page follows the same vote as with the saved results.
-        var results = new SimulationResults(trials, versions, tables)
-        {
-            ToldRun = saved.Results?.ToldRun ?? 0,
-            WhyPicked = saved.Results?.WhyPicked,
-        };
+        var results = new SimulationResults(trials, versions, tables) { ToldRun = saved.Results?.ToldRun ?? 0, Pick = saved.Results?.Pick };
         return new(scenario, answer, results, frame) { SimulatedRuns = set.Runs, Contributions = study?.Shares ?? [] };
 
         // Of a model that misses its own case, a page shows only the first pair.

@@ -27,8 +27,14 @@ internal sealed record PrecomputedResults(
     /// <summary>How that run stands to the scenes of its case; null if it was picked without any.</summary>
     public SceneSearch? Search { get; init; }
 
-    /// <summary>Why that run was picked, to follow "was picked"; null if none was.</summary>
-    public string? WhyPicked => ClosestRun is null ? null : Search?.InWords ?? $"from {Figures.Count(Runs)}, as close to the real history.";
+    /// <summary>Why that run was picked, and what it lacks; null if none was.</summary>
+    public RunPick? Pick =>
+        (ClosestRun, Search) switch
+        {
+            (null, _) => null,
+            (_, null) => new($"from {Figures.Count(Runs)}, as close to the real history.", []),
+            ({ } run, { } search) => new(search.InWords(run), search.Departures),
+        };
 
     /// <summary>One vote of that run, or else of the first; null if it has none to follow back.</summary>
     public VoteStory? Vote { get; init; }
@@ -127,7 +133,7 @@ internal sealed record PrecomputedResults(
             ? new(trials, Versions, Tables(hasSections))
             {
                 ToldRun = ClosestRun ?? 0,
-                WhyPicked = WhyPicked,
+                Pick = Pick,
                 SavedVote = Vote,
             }
             : null;

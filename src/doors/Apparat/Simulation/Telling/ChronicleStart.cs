@@ -9,8 +9,8 @@ internal sealed record ChronicleStart(EnsemblePlan Plan, int Run, ImmutableArray
     /// <summary>The version with the same start and without the change.</summary>
     public required EnsemblePlan Unchanged { get; init; }
 
-    /// <summary>Why the run, unchanged, was picked as close to the record; null if it was not.</summary>
-    public string? WhyPicked { get; init; }
+    /// <summary>Why the run, unchanged, was picked as close to the record, and what it lacks; null if it was not picked.</summary>
+    public RunPick? Pick { get; init; }
 
     /// <summary>Why the saved results, which name the picked run, are not used.</summary>
     public IReadOnlyList<string> Notices { get; init; } = [];
@@ -47,17 +47,17 @@ internal sealed record ChronicleStart(EnsemblePlan Plan, int Run, ImmutableArray
             SideEffects.Of(scenario, change),
             closest is not { } picked ? ""
             : change is not null ? "It has the random draws of the run that was picked as close to the real history."
-            : $"This run was picked {picked.Why} {picked.Wins}",
+            : $"This run was picked {picked.Pick.Why} {picked.Wins}",
         ];
         return new(plan, run ?? closest?.Run ?? 0, [.. notes.Where(note => note.Length > 0)])
         {
             Unchanged = unchanged,
-            WhyPicked = closest?.Why,
+            Pick = closest?.Pick,
             Notices = notices,
         };
     }
 
-    private static async Task<(int Run, string Why, string Wins)?> Closest(
+    private static async Task<(int Run, RunPick Pick, string Wins)?> Closest(
         string name,
         EnsemblePlan plan,
         Action<string> tell,
@@ -74,7 +74,7 @@ internal sealed record ChronicleStart(EnsemblePlan Plan, int Run, ImmutableArray
         var wins = saved.Versions[plan.WorldName].WinsOfEach(scenario).Find(one => one.Contender == question.Holder).Wins;
         return (
             run,
-            saved.WhyPicked!,
+            saved.Pick!,
             $"{scenario[question.Holder].Name} wins {CardResultsWording.Percent(wins.Share)} of runs; --run 1 tells another."
         );
     }

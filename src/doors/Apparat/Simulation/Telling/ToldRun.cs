@@ -8,6 +8,12 @@ namespace Apparat;
 /// <param name="Start">Which run of which version it is.</param>
 internal sealed record ToldRun(Scenario Scenario, Amendment? Change, ChronicleStart Start)
 {
+    /// <summary>What the reader must know, where no chronicle tells how the run departs from the record.</summary>
+    public IEnumerable<string> NotesInFull => Departures.Length == 0 ? Start.Notes : Start.Notes.Add(Start.Pick!.Lacks);
+
+    // A changed run is not meant to be the real history.
+    private Departure[] Departures => Change is null && Start.Pick is { } pick ? pick.Departures : [];
+
     private EnsemblePlan Plan => Start.Plan;
 
     private WatchedRun Watched => field ??= WatchedRun.Of(Plan, Start.Run);
@@ -24,10 +30,16 @@ internal sealed record ToldRun(Scenario Scenario, Amendment? Change, ChronicleSt
     {
         var (named, isWhole) = (rename(WithReasons), shorten is null);
         var bare = isWhole ? Chronicle.Of(named, Plan.VersionName, everything: true) : Chronicle.Outline(named, Plan.VersionName);
+        var lacking = Departures.DistinctBy(departure => departure.Scene).ToList();
+        var notes =
+            lacking.Count == 0
+                ? Start.Notes
+                : Start.Notes.Add($"It lacks {Writing.Count(lacking.Count, "real fact")}: see \"In reality\".");
         var chronicle = bare with
         {
             RealEvents = Chronicle.RealEventsOf(Scenario),
-            Opening = Notes(width) + Watched.Machine?.ToText(WithReasons, width),
+            Corrections = [.. lacking.GroupBy(departure => departure.Day).Select(month => (month.Key, Departure.InWords(month)))],
+            Opening = AsParagraph(notes, width) + Watched.Machine?.ToText(WithReasons, width),
             Closing = FollowedVoteWording.Of(named)?.ToText(width, isBrief: !isWhole) ?? "",
         };
         return ChronicleText.Render(shorten?.Invoke(chronicle) ?? chronicle);
@@ -44,7 +56,7 @@ internal sealed record ToldRun(Scenario Scenario, Amendment? Change, ChronicleSt
     }
 
     /// <summary>What stands above a person's votes: which run this is, and how it starts.</summary>
-    public string HeadingOfVotes(int width) => ChronicleText.Heading(WithMotives, Plan.VersionName) + Notes(width);
+    public string HeadingOfVotes(int width) => ChronicleText.Heading(WithMotives, Plan.VersionName) + AsParagraph(NotesInFull, width);
 
     /// <summary>Each vote of one person, with the motives that weighed most.</summary>
     /// <exception cref="RefusedCallException">That person votes on no motion.</exception>
@@ -67,8 +79,8 @@ internal sealed record ToldRun(Scenario Scenario, Amendment? Change, ChronicleSt
         );
     }
 
-    private string Notes(int width) =>
-        Start.Notes.IsEmpty ? "" : $"{TextRenderer.Render([new Paragraph(string.Join(' ', Start.Notes))], width)}\n";
+    private static string AsParagraph(IEnumerable<string> notes, int width) =>
+        string.Join(' ', notes) is { Length: > 0 } text ? $"{TextRenderer.Render([new Paragraph(text)], width)}\n" : "";
 
     private sealed record WatchedRun(Trace Trace, MachineInOneRun? Machine)
     {
