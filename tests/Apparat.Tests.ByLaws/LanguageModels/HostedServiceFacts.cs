@@ -63,6 +63,16 @@ public sealed class HostedServiceFacts
         Assert.Equal(Reply, await Ask(model));
     }
 
+    [Fact]
+    public async Task An_event_may_have_a_comment_a_name_and_several_lines()
+    {
+        const string Event =
+            ": busy\n\nevent: chunk\ndata: {\"choices\":[{\"delta\":{\"content\":\"quorum: 5\"},\ndata: \"finish_reason\":\"stop\"}]}\n\n";
+        using var model = new StandInModel(Raw(200, Event));
+
+        Assert.Equal(Reply, await Ask(model));
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -83,12 +83,13 @@ public sealed class ModelServerFacts
         Assert.Contains(told, await Fails(expected, model), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_line_without_end_is_not_kept()
+    [Theory]
+    [MemberData(nameof(Protocols))]
+    public async Task A_line_without_end_is_not_kept(string provider)
     {
         using var model = new StandInModel(StandInReply.Exactly(new(200, new string('x', 5 << 20))));
 
-        await Fails(ModelFailure.ReplyTooLong, model);
+        await Fails(ModelFailure.ReplyTooLong, model, provider);
     }
 
     [Theory]

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -10,9 +11,6 @@ internal sealed class ModelServerConnection(ProviderEndpoint endpoint, TimeProvi
 {
     public const string Stream = "stream";
     public const string StreamOptions = "stream_options";
-
-    // Ollama's description of a model is the longest honest answer, with some hundred kilobytes.
-    private const int MostCharactersAtOnce = 4 << 20;
 
     private readonly HttpClient _http = new(
         new SocketsHttpHandler
@@ -46,28 +44,33 @@ internal sealed class ModelServerConnection(ProviderEndpoint endpoint, TimeProvi
         return await Text(response, cancel);
     }
 
-    /// <summary>The lines of the answer to a POST, as they arrive. If the server refuses to stream, its whole answer is one line.</summary>
+    /// <summary>The lines of the answer to a POST, as they arrive.</summary>
     public async IAsyncEnumerable<string> Lines(string path, JsonObject body, [EnumeratorCancellation] CancellationToken cancel)
     {
         using var response = await Send(path, body, cancel);
-        if (!body.ContainsKey(Stream))
+        await using var reply = new ReplyStream(await response.Content.ReadAsStreamAsync(cancel));
+        using var reader = new StreamReader(reply);
+        while (await reader.ReadLineAsync(cancel) is { } line)
         {
-            yield return (await Text(response, cancel)).Trim();
-            yield break;
+            reply.EndMessage();
+            yield return line;
         }
-        var line = new StringBuilder();
-        await foreach (var piece in Pieces(response, cancel))
+    }
+
+    /// <summary>The data of the events that answer a POST, as they arrive. An answer without events is given whole.</summary>
+    public async IAsyncEnumerable<string> Events(string path, JsonObject body, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        using var response = await Send(path, body, cancel);
+        await using var reply = new ReplyStream(await response.Content.ReadAsStreamAsync(cancel));
+        var hasEvents = false;
+        await foreach (var item in SseParser.Create(reply).EnumerateAsync(cancel))
         {
-            var parts = piece.Split('\n');
-            foreach (var end in parts[..^1])
-            {
-                yield return line.Append(end).ToString();
-                line.Clear();
-            }
-            if (line.Append(parts[^1]).Length > MostCharactersAtOnce)
-                throw ModelFailureWording.ReplyTooLong();
+            hasEvents = true;
+            reply.EndMessage();
+            yield return item.Data;
         }
-        yield return line.ToString();
+        if (!hasEvents)
+            yield return Encoding.UTF8.GetString(reply.Pending.ToArray());
     }
 
     private async Task<HttpResponseMessage> Send(string path, JsonObject? body, CancellationToken cancel)
@@ -150,20 +153,8 @@ internal sealed class ModelServerConnection(ProviderEndpoint endpoint, TimeProvi
 
     private static async Task<string> Text(HttpResponseMessage response, CancellationToken cancel)
     {
-        var text = new StringBuilder();
-        await foreach (var piece in Pieces(response, cancel))
-        {
-            if (text.Append(piece).Length > MostCharactersAtOnce)
-                break;
-        }
-        return text.ToString();
-    }
-
-    private static async IAsyncEnumerable<string> Pieces(HttpResponseMessage response, [EnumeratorCancellation] CancellationToken cancel)
-    {
-        await using var stream = await response.Content.ReadAsStreamAsync(cancel);
-        var (bytes, characters, decoder) = (new byte[4096], new char[Encoding.UTF8.GetMaxCharCount(4096)], Encoding.UTF8.GetDecoder());
-        while (await stream.ReadAsync(bytes, cancel) is > 0 and var count)
-            yield return new(characters, 0, decoder.GetChars(bytes, 0, count, characters, 0));
+        using var reader = new StreamReader(await response.Content.ReadAsStreamAsync(cancel));
+        var text = new char[ReplyStream.LongestMessage];
+        return new(text, 0, await reader.ReadBlockAsync(text, cancel));
     }
 }

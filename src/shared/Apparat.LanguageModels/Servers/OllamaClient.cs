@@ -15,7 +15,7 @@ internal sealed class OllamaClient(ModelServerConnection server, string model) :
 
     private static readonly Version FirstThatRefuses = new(0, 12, 6);
 
-    protected override string ChatPath => "api/chat";
+    protected override IAsyncEnumerable<string> Send(JsonObject body, CancellationToken cancel) => Server.Lines("api/chat", body, cancel);
 
     protected override async Task<JsonObject> Prepare(string text, CancellationToken cancel)
     {

@@ -7,7 +7,8 @@ namespace Apparat.LanguageModels;
 /// <summary>Speaks OpenAI's chat completions, as most servers do. It passes on endings and errors that OpenAI itself does not have.</summary>
 internal class OpenAiStyleClient(ModelServerConnection server, string model) : StreamingClient(server, model)
 {
-    protected override string ChatPath => "chat/completions";
+    protected override IAsyncEnumerable<string> Send(JsonObject body, CancellationToken cancel) =>
+        Server.Events("chat/completions", body, cancel);
 
     protected override async Task<JsonObject> Prepare(string text, CancellationToken cancel)
     {

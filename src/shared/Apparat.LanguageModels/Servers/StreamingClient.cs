@@ -5,19 +5,16 @@ using Microsoft.Extensions.AI;
 namespace Apparat.LanguageModels;
 
 /// <summary>
-/// A client for a server that streams its reply as one JSON object a line. It sends text alone, and no options such as a temperature,
+/// A client for a server that streams its reply as JSON objects. It sends text alone, and no options such as a temperature,
 /// which reasoning models refuse.
 /// </summary>
 internal abstract class StreamingClient(ModelServerConnection server, string model) : IChatClient
 {
-    private const string EventPrefix = "data:";
     private const string LastEvent = "[DONE]";
 
     protected ModelServerConnection Server => server;
 
     protected string Model => model;
-
-    protected abstract string ChatPath { get; }
 
     public async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
         IEnumerable<ChatMessage> messages,
@@ -31,11 +28,11 @@ internal abstract class StreamingClient(ModelServerConnection server, string mod
         body[ModelServerConnection.Stream] = true;
         body["messages"] = JsonArrays.Of(all, one => new JsonObject { ["role"] = one.Role.Value, ["content"] = one.Text });
         var hasJson = false;
-        await foreach (var line in server.Lines(ChatPath, body, cancellationToken))
+        await foreach (var message in Send(body, cancellationToken))
         {
-            var json = line.StartsWith(EventPrefix, StringComparison.Ordinal) ? line[EventPrefix.Length..].TrimStart() : line;
+            var json = message.Trim();
             // After this, a server may keep the connection open or drop it.
-            if (json.TrimEnd() == LastEvent)
+            if (json == LastEvent)
                 break;
             if (!json.StartsWith('{'))
                 continue;
@@ -59,6 +56,8 @@ internal abstract class StreamingClient(ModelServerConnection server, string mod
 
     /// <summary>Makes sure, without sending the text, that the server would not shorten it. Gives the request's own fields.</summary>
     protected abstract Task<JsonObject> Prepare(string text, CancellationToken cancel);
+
+    protected abstract IAsyncEnumerable<string> Send(JsonObject body, CancellationToken cancel);
 
     protected abstract ChatResponseUpdate Read(string json);
 
