@@ -18,17 +18,7 @@ public sealed class FilesAsSaved
         + "\ntables: {people: people.csv}\ntraits:\n  heads:\n    prestige: {base: 0.2, plus: {years: 0.01}, source: declared}\n";
 
     public static TheoryData<string> Encodings =>
-        new(
-            "utf-8",
-            "utf-8 marked",
-            "utf-16",
-            "utf-16 unmarked",
-            "utf-16 big-endian",
-            "utf-32",
-            "windows-1252",
-            "one stray letter",
-            "decomposed"
-        );
+        new("utf-8", "utf-8 marked", "utf-16", "utf-16 big-endian", "utf-32", "windows-1252", "decomposed");
 
     public static TheoryData<string> Forms =>
         new(
@@ -82,19 +72,37 @@ public sealed class FilesAsSaved
     public void A_table_is_read_however_it_is_written(string form) => Same(Read(Encoding.UTF8.GetBytes(Written(People, form))));
 
     [Fact]
-    public void Letters_that_had_to_be_guessed_are_told_and_those_of_other_code_pages_refused()
+    public void A_file_that_is_not_in_Unicode_is_shown_as_Windows_1252_reads_it()
     {
         var western = Read(Saved(People, "windows-1252")).ShouldSay("APP142");
         Assert.Equal(2, western.Span.Line);
         Assert.Contains("J\u00F6rg N\u00FA\u00F1ez", western.Message);
 
+        var russian = CodePagesEncodingProvider.Instance.GetEncoding(1251)!;
+        var boris = russian.GetBytes(
+            People.Replace("J\u00F6rg N\u00FA\u00F1ez", "\u0411\u043E\u0440\u0438\u0441", StringComparison.Ordinal)
+        );
+        Assert.Contains("Line 2 then says \"\u00C1\u00EE\u00F0\u00E8\u00F1,", Read(boris).ShouldSay("APP142").Message);
+
+        byte[] mixed = [.. Encoding.UTF8.GetBytes(People), .. Saved("Zo\u00EB,1970-01-01,2001-01-01,,1,declared\n", "windows-1252")];
+        Assert.Contains("Line 2 then says \"J\u00C3\u00B6rg", Read(mixed).ShouldSay("APP142").Message);
+    }
+
+    [Fact]
+    public void Bytes_that_are_no_letters_of_their_encoding_are_refused()
+    {
+        // The grave e of a Macintosh is a byte that Windows-1252 does not use.
         var mac = CodePagesEncodingProvider.Instance.GetEncoding("macintosh")!;
         Read(mac.GetBytes(People.Replace("J\u00F6rg N\u00FA\u00F1ez", "Hélène Côté", StringComparison.Ordinal))).ShouldSay("APP102");
 
-        var russian = CodePagesEncodingProvider.Instance.GetEncoding(1251)!;
-        Read(russian.GetBytes(People.Replace("J\u00F6rg N\u00FA\u00F1ez", "\u0411\u043E\u0440\u0438\u0441", StringComparison.Ordinal)))
-            .ShouldSay("APP102");
+        Assert.Equal(4, Read([.. Saved(People, "utf-8 marked"), 0xE9]).ShouldSay("APP102").Span.Line);
+        Assert.Equal(4, Read([.. Saved(People, "utf-16"), 0x00, 0xDC]).ShouldSay("APP102").Span.Line);
     }
+
+    [Theory]
+    [InlineData("utf-16")]
+    [InlineData("utf-16BE")]
+    public void Utf16_needs_its_mark(string encoding) => Read(Encoding.GetEncoding(encoding).GetBytes(People)).ShouldSay("APP102");
 
     [Fact]
     public void Text_copied_from_a_terminal_loses_its_colours() =>
@@ -252,11 +260,9 @@ public sealed class FilesAsSaved
             "utf-8" => Encoding.UTF8.GetBytes(text),
             "utf-8 marked" => [.. Encoding.UTF8.Preamble, .. Encoding.UTF8.GetBytes(text)],
             "utf-16" => [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(text)],
-            "utf-16 unmarked" => Encoding.Unicode.GetBytes(text),
             "utf-16 big-endian" => [.. Encoding.BigEndianUnicode.Preamble, .. Encoding.BigEndianUnicode.GetBytes(text)],
             "utf-32" => [.. Encoding.UTF32.Preamble, .. Encoding.UTF32.GetBytes(text)],
             "windows-1252" => CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetBytes(text),
-            "one stray letter" => Stray(Encoding.UTF8.GetBytes(text)),
             _ => Encoding.UTF8.GetBytes(
                 text.Replace("\u00F6", "o\u0308", StringComparison.Ordinal)
                     .Replace("\u00FA", "u\u0301", StringComparison.Ordinal)
@@ -266,13 +272,6 @@ public sealed class FilesAsSaved
                     .Replace("\u00EB", "e\u0308", StringComparison.Ordinal)
             ),
         };
-
-    // The first accented letter as a single byte, as after pasting it in an old editor.
-    private static byte[] Stray(byte[] bytes)
-    {
-        var at = Array.FindIndex(bytes, b => b == 0xC3);
-        return [.. bytes[..at], (byte)(bytes[at + 1] + 0x40), .. bytes[(at + 2)..]];
-    }
 
     private static string Written(string table, string form)
     {

@@ -196,7 +196,7 @@ internal static partial class DocumentReader
         if (text is null || 100 * text.AsSpan().Count('\0') > text.Length)
         {
             throw ending is ".pdf" or ".docx" or ".odt" or ".doc" or ".rtf" ? into.Broken()
-            : bytes.Contains((byte)0) ? OtherFormat(into)
+            : bytes.Contains((byte)0) && !TextFile.IsUtf16WithoutMark(bytes) ? OtherFormat(into)
             : into.Refusal(DocumentProblem.Broken, "has letters that Apparat cannot read: save it as UTF-8");
         }
         foreach (var warning in diagnostics.All)

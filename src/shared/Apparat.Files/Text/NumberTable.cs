@@ -34,7 +34,10 @@ internal sealed class NumberTable
         }
         if (Plain(bytes) is { } plain)
             return plain;
-        if (TextFile.OfAnySize(file, bytes, diagnostics) is not { } text || TableText.Read(file, text, diagnostics) is not { } table)
+        if (
+            TextFile.OfAnySize(file, bytes.ToArray(), diagnostics) is not { } text
+            || TableText.Read(file, text, diagnostics) is not { } table
+        )
             return null;
         if (table.Rows is [.., var last] && PlainText.Keyword(last.Cells[0]) is "total" or "sum" or "mean" or "average")
         {

@@ -1,4 +1,6 @@
+using System.Runtime.CompilerServices;
 using System.Text;
+using System.Text.Unicode;
 
 namespace Apparat.Files;
 
@@ -7,16 +9,6 @@ internal static class TextFile
 {
     /// <summary>The largest file that is read, in bytes.</summary>
     public const int MostBytes = 8 << 20;
-
-    // UTF-32 comes first, because its byte order mark begins like that of UTF-16. The last one also serves a file without a mark.
-    private static readonly (byte[] Mark, Encoding Encoding)[] Marks =
-    [
-        ([0xFF, 0xFE, 0, 0], new UTF32Encoding(bigEndian: false, byteOrderMark: true, throwOnInvalidCharacters: true)),
-        ([0, 0, 0xFE, 0xFF], new UTF32Encoding(bigEndian: true, byteOrderMark: true, throwOnInvalidCharacters: true)),
-        ([0xFF, 0xFE], new UnicodeEncoding(bigEndian: false, byteOrderMark: true, throwOnInvalidBytes: true)),
-        ([0xFE, 0xFF], new UnicodeEncoding(bigEndian: true, byteOrderMark: true, throwOnInvalidBytes: true)),
-        ([0xEF, 0xBB, 0xBF], new UTF8Encoding(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true)),
-    ];
 
     /// <summary>The text of a file; null, with a diagnostic, if it is too long or no text. A warning tells if its letters had to be guessed.</summary>
     public static string? Read(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics) =>
@@ -35,7 +27,7 @@ internal static class TextFile
             );
             return null;
         }
-        return Decode(path, bytes, diagnostics, otherRepair: "") is { } text
+        return Decode(path, bytes.ToArray(), diagnostics, otherRepair: "") is { } text
             ? PlainText.WithoutFence(string.Join('\f', text.Split('\f').Select(PlainText.Of)))
             : null;
     }
@@ -54,44 +46,42 @@ internal static class TextFile
         }
     }
 
-    internal static string? OfAnySize(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics, string otherRepair = "") =>
+    internal static string? OfAnySize(string path, byte[] bytes, Diagnostics diagnostics, string otherRepair = "") =>
         Decode(path, bytes, diagnostics, otherRepair) is { } text ? PlainText.WithoutFence(PlainText.Of(text)) : null;
 
-    private static string? Decode(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics, string otherRepair)
+    /// <summary>Such a file is refused. It would pass for UTF-8, with a zero byte beside each letter.</summary>
+    internal static bool IsUtf16WithoutMark(byte[] bytes) => bytes is [not 0, 0, not 0, 0, ..] or [0, not 0, 0, not 0, ..];
+
+    private static string? Decode(string path, byte[] bytes, Diagnostics diagnostics, string otherRepair)
     {
-        var encoding = Marks[^1].Encoding;
-        foreach (var (mark, marked) in Marks)
+        var isUtf8 = Utf8.IsValid(bytes);
+        // A byte order mark overrules the encoding that is given.
+        using var reader = new StreamReader(new MemoryStream(bytes), isUtf8 ? Encoding.UTF8 : Windows1252());
+        var text = reader.ReadToEnd();
+        var isWestern = reader.CurrentEncoding.IsSingleByte;
+        if (IsUtf16WithoutMark(bytes))
+            return Refuse(0);
+        if (!isWestern)
+            return isUtf8 || bytes.EndsWith(reader.CurrentEncoding.GetBytes(text)) ? text : Refuse(text.IndexOf('\uFFFD'));
+
+        var firstLetter = text.AsSpan().IndexOfAnyExceptInRange('\0', '\u007F');
+        // The five bytes that Windows-1252 does not use become control characters.
+        if (text.AsSpan().ContainsAnyInRange('\u0080', '\u009F'))
+            return Refuse(firstLetter);
+        var place = PlaceOf(path, text, firstLetter);
+        var told =
+            "This file is not in UTF-8. Apparat reads it as Western European text from older versions of Excel or Windows (Windows-1252). "
+            + $"Line {place.Line} then says \"{StartOfLine(text, place.Line)}\".";
+        const string Repair = "If a letter is wrong there, save the file as UTF-8. In Excel: Save as, CSV UTF-8.";
+        diagnostics.Warning("APP142", place, told, repair: Repair);
+        ReadingChoices.Current.Tell(place, $"{told} {Repair}");
+        return text;
+
+        string? Refuse(int at)
         {
-            if (!bytes.StartsWith(mark))
-                continue;
-            encoding = marked;
-            bytes = bytes[mark.Length..];
-            break;
-        }
-        if (encoding is UTF8Encoding && UnmarkedUtf16(bytes) is { } utf16)
-            encoding = utf16;
-        try
-        {
-            return encoding.GetString(bytes);
-        }
-        catch (DecoderFallbackException e)
-        {
-            var before = bytes[..Math.Clamp(e.Index, 0, bytes.Length)];
-            var line = before.Count((byte)'\n') + 1;
-            var column = before.Length - (before.LastIndexOf((byte)'\n') + 1) + 1;
-            if (encoding is UTF8Encoding && Windows1252Decoder.Read(bytes) is { } text)
-            {
-                var told =
-                    "This file is not in UTF-8. Apparat reads it as Western European text from older versions of Excel or Windows (Windows-1252). "
-                    + $"Line {line} then says \"{StartOfLine(text, line)}\".";
-                const string Repair = "If a letter is wrong there, save the file as UTF-8. In Excel: Save as, CSV UTF-8.";
-                diagnostics.Warning("APP142", new(path, line, column, 1), told, repair: Repair);
-                ReadingChoices.Current.Tell(new(path, line, column, 1), $"{told} {Repair}");
-                return text;
-            }
             diagnostics.Error(
                 "APP102",
-                new(path, line, column, 1),
+                PlaceOf(path, text, at),
                 "Apparat cannot read the letters in this file, because it is not in UTF-8.",
                 repair: "Save the file as UTF-8. In Excel: Save as, CSV UTF-8. In Notepad: Save as, Encoding: UTF-8." + otherRepair
             );
@@ -99,21 +89,14 @@ internal static class TextFile
         }
     }
 
-    // Text in UTF-16 without a mark: nearly every second byte of what people write is zero.
-    private static UnicodeEncoding? UnmarkedUtf16(ReadOnlySpan<byte> bytes)
+    // The site downloads the code pages when a method that names them first runs.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static Encoding Windows1252() => CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
+
+    private static SourceSpan PlaceOf(string path, string text, int at)
     {
-        var start = bytes[..(Math.Min(bytes.Length, 4096) & ~1)];
-        var (evenZeros, oddZeros) = (0, 0);
-        for (var i = 0; i < start.Length; i += 2)
-        {
-            evenZeros += start[i] == 0 ? 1 : 0;
-            oddZeros += start[i + 1] == 0 ? 1 : 0;
-        }
-        var oneSideHasMany = 5 * Math.Max(evenZeros, oddZeros) >= start.Length;
-        var otherSideHasFew = 20 * Math.Min(evenZeros, oddZeros) <= start.Length;
-        return start.Length >= 4 && oneSideHasMany && otherSideHasFew
-            ? new UnicodeEncoding(bigEndian: evenZeros > oddZeros, byteOrderMark: false, throwOnInvalidBytes: true)
-            : null;
+        var before = text.AsSpan(0, Math.Max(at, 0));
+        return new(path, before.Count('\n') + 1, before.Length - before.LastIndexOf('\n'), 1);
     }
 
     private static string StartOfLine(string text, int line)
