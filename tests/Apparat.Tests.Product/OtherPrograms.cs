@@ -48,12 +48,11 @@ internal static class OtherPrograms
 
     public static async Task<Said> Run(ProcessStartInfo start)
     {
-        start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
+        using var noInput = File.OpenNullHandle();
+        start.StandardInputHandle = noInput;
+        start.RedirectStandardOutput = start.RedirectStandardError = true;
         start.StandardOutputEncoding = start.StandardErrorEncoding = Encoding.UTF8;
-        using var process = Process.Start(start)!;
-        process.StandardInput.Close();
-        var said = await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
-        await process.WaitForExitAsync();
-        return new(process.ExitCode, said[0], said[1]);
+        var said = await Process.RunAndCaptureTextAsync(start);
+        return new(said.ExitStatus.ExitCode, said.StandardOutput, said.StandardError);
     }
 }

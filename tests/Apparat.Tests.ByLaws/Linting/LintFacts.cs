@@ -258,8 +258,6 @@ public sealed class LintFacts : AtTheConsole
     private void Git(params string[] arguments)
     {
         OtherPrograms.Require("git");
-        using var git = Process.Start(new ProcessStartInfo("git", ["-C", Path("."), .. arguments]))!;
-        git.WaitForExit();
-        Assert.Equal(0, git.ExitCode);
+        Assert.Equal(0, Process.Run("git", ["-C", Path("."), .. arguments]).ExitCode);
     }
 }

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Apparat.Tests.Recounting;
 
 /// <summary>The recounts of real votes, and the answer that is made from them.</summary>
@@ -37,18 +35,11 @@ public sealed class RecordedVoteFacts : AtTheConsole
 
         var votes = Votes(copy);
         OtherPrograms.Require("awk");
-        using var script = Process.Start(
-            new ProcessStartInfo(
-                "awk",
-                ["-f", $"{Here}/recount.awk", $"{copy}/recount/unable.csv", $"{copy}/record.csv", $"{Here}/sides.csv"]
-            )
-            {
-                RedirectStandardOutput = true,
-                UseShellExecute = false,
-            }
-        )!;
+        var script = await OtherPrograms.Run(
+            new("awk", ["-f", $"{Here}/recount.awk", $"{copy}/recount/unable.csv", $"{copy}/record.csv", $"{Here}/sides.csv"])
+        );
 
-        Assert.Equal(table, (await script.StandardOutput.ReadToEndAsync()).TrimEnd().Split('\n'));
+        Assert.Equal(table, script.Out.TrimEnd().Split('\n'));
         Assert.Equal(
             table,
             votes.Select(v => $"{Score(v)} {v.All.BreakEven?.Least} {v.WorstCase.Best.For}/{v.WorstCase.Best.Needed(v.Vote.Rule)}")

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json.Nodes;
 
@@ -400,7 +401,18 @@ public sealed class CommandLineFacts : AtTheConsole
     {
         if (OperatingSystem.IsWindows())
             return;
-        var (code, _, error) = await Process("", "SIGTERM", "run", Board, "--runs", "10000000", "--progress", "json", "--out", Path("a"));
+        var (code, _, error) = await Process(
+            "",
+            PosixSignal.SIGTERM,
+            "run",
+            Board,
+            "--runs",
+            "10000000",
+            "--progress",
+            "json",
+            "--out",
+            Path("a")
+        );
 
         Assert.Equal(ExitCode.Cancelled, code);
         Assert.Contains("Finished work is kept", error, StringComparison.Ordinal);
@@ -409,7 +421,7 @@ public sealed class CommandLineFacts : AtTheConsole
     }
 
     // Starts the program on its own; with a signal, sends it as soon as the program tells progress.
-    private async Task<(int Code, string Out, string Error)> Process(string input, string? signal, params string[] args)
+    private async Task<(int Code, string Out, string Error)> Process(string input, PosixSignal? signal, params string[] args)
     {
         var start = new ProcessStartInfo("dotnet")
         {
@@ -433,11 +445,7 @@ public sealed class CommandLineFacts : AtTheConsole
             if (signal is null || told || e.Data?.Contains("apparat/progress/1", StringComparison.Ordinal) != true)
                 return;
             told = true;
-            using var kill = System.Diagnostics.Process.Start(
-                "kill",
-                ["-s", signal[3..], process.Id.ToString(System.Globalization.CultureInfo.InvariantCulture)]
-            );
-            kill.WaitForExit();
+            process.Signal(signal.Value);
         };
         process.BeginErrorReadLine();
         await process.StandardInput.WriteAsync(input);

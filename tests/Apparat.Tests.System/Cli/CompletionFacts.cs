@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Apparat.Tests;
 
 /// <summary>What a shell offers on the Tab key, and what the program thinks was meant.</summary>
@@ -28,14 +26,10 @@ public sealed class CompletionFacts : AtTheConsole
     {
         var script = (await Run("completion", "bash")).Out;
         var program = System.IO.Path.Combine(AppContext.BaseDirectory, "Apparat.Cli.dll");
-        var start = new ProcessStartInfo("bash", ["--norc", "-c"]) { UseShellExecute = false, RedirectStandardOutput = true };
-        start.ArgumentList.Add(
-            $"apparat() {{ dotnet '{program}' \"$@\"; }}\n{script}\nCOMP_LINE='apparat compl and more' COMP_POINT=13 COMP_WORDS=(apparat compl) COMP_CWORD=1\n_apparat\necho \"${{COMPREPLY[*]}}\""
-        );
-        using var bash = Process.Start(start)!;
+        var typed =
+            $"apparat() {{ dotnet '{program}' \"$@\"; }}\n{script}\nCOMP_LINE='apparat compl and more' COMP_POINT=13 COMP_WORDS=(apparat compl) COMP_CWORD=1\n_apparat\necho \"${{COMPREPLY[*]}}\"";
 
-        Assert.Equal("completion\n", await bash.StandardOutput.ReadToEndAsync());
-        await bash.WaitForExitAsync();
+        Assert.Equal("completion\n", (await OtherPrograms.Run(new("bash", ["--norc", "-c", typed]))).Out);
     }
 
     [Fact]

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 
 namespace Apparat.Tests;
@@ -112,9 +112,9 @@ public sealed class NothingLostFacts : AtTheConsole
     }
 
     [Theory]
-    [InlineData("KILL")]
-    [InlineData("INT")]
-    public async Task A_run_stopped_at_any_moment_leaves_whole_results(string signal)
+    [InlineData(PosixSignal.SIGKILL)]
+    [InlineData(PosixSignal.SIGINT)]
+    public async Task A_run_stopped_at_any_moment_leaves_whole_results(PosixSignal signal)
     {
         if (OperatingSystem.IsWindows())
             return;
@@ -124,7 +124,7 @@ public sealed class NothingLostFacts : AtTheConsole
         {
             using var process = Program("exec", "run", Board, "--runs", "300", "--seed", "7", "--out", Path("a"), "--force");
             if (!process.WaitForExit(moment))
-                await Send(signal, process);
+                process.Signal(signal);
             await process.WaitForExitAsync();
 
             Assert.True((await Run("verify", Path("a"))).Code == ExitCode.Done, $"Damaged after {moment} ms.");
@@ -182,9 +182,9 @@ public sealed class NothingLostFacts : AtTheConsole
     }
 
     [Theory]
-    [InlineData("INT")]
-    [InlineData("TERM")]
-    public async Task A_command_that_does_not_listen_is_stopped_all_the_same(string signal)
+    [InlineData(PosixSignal.SIGINT)]
+    [InlineData(PosixSignal.SIGTERM)]
+    public async Task A_command_that_does_not_listen_is_stopped_all_the_same(PosixSignal signal)
     {
         if (OperatingSystem.IsWindows())
             return;
@@ -192,7 +192,7 @@ public sealed class NothingLostFacts : AtTheConsole
         using var process = Program("exec", "lint", "-");
         // More than a pipe holds, so that this ends only once the program is reading.
         await process.StandardInput.WriteAsync(new string('\n', 1 << 20));
-        await Send(signal, process);
+        process.Signal(signal);
 
         using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(20));
         await process.WaitForExitAsync(patience.Token);
@@ -262,12 +262,6 @@ public sealed class NothingLostFacts : AtTheConsole
             Assert.NotEmpty(answer);
             Assert.Contains("could not be written", error, StringComparison.Ordinal);
         }
-    }
-
-    private static async Task Send(string signal, Process process)
-    {
-        using var kill = Process.Start("kill", ["-s", signal, process.Id.ToString(CultureInfo.InvariantCulture)]);
-        await kill.WaitForExitAsync();
     }
 
     private static RunOrder Order(ulong seed) =>

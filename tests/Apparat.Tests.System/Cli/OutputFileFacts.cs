@@ -1,5 +1,4 @@
 using System.CommandLine.Parsing;
-using System.Diagnostics;
 
 namespace Apparat.Tests;
 
@@ -194,11 +193,8 @@ public sealed class OutputFileFacts : AtTheConsole
     public async Task A_pipe_and_a_device_are_written_to()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no such files.");
-        using (var make = Process.Start("mkfifo", [Path("pipe")]))
-            await make.WaitForExitAsync();
-        using var reader = Process.Start(
-            new ProcessStartInfo("cat", [Path("pipe")]) { UseShellExecute = false, RedirectStandardOutput = true }
-        )!;
+        await OtherPrograms.Run(new("mkfifo", [Path("pipe")]));
+        var reader = OtherPrograms.Run(new("cat", [Path("pipe")]));
         File.CreateSymbolicLink(Path("nowhere"), "/dev/null");
         Assert.True(WholeFile.IsDevice(Path("nowhere")));
         Assert.False(WholeFile.IsDevice("/dev/shm/by-laws.md"));
@@ -206,7 +202,7 @@ public sealed class OutputFileFacts : AtTheConsole
         var said = await Run("lint", Board, "--exit-zero", "--out", $"badge={Path("pipe")}", "--out", "json=/dev/null");
 
         Assert.Equal(ExitCode.Done, said.Code);
-        Assert.StartsWith("{\"schemaVersion\"", await reader.StandardOutput.ReadToEndAsync(), StringComparison.Ordinal);
+        Assert.StartsWith("{\"schemaVersion\"", (await reader).Out, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -97,10 +97,7 @@ public sealed class OutsideWordsFacts : IDisposable
             RedirectStandardError = true,
         };
         start.Environment["APPARAT_STORE"] = Path.Combine(_folder.FullName, "store");
-        using var program = Process.Start(start)!;
-        var error = program.StandardError.ReadToEndAsync();
-        var said = program.StandardOutput.ReadToEnd();
-        program.WaitForExit();
-        return (program.ExitCode, said + error.Result);
+        var said = Process.RunAndCaptureText(start);
+        return (said.ExitStatus.ExitCode, said.StandardOutput + said.StandardError);
     }
 }

@@ -66,9 +66,9 @@ public sealed class TestCluster : IAsyncLifetime
             {
                 using var limit = new CancellationTokenSource(Patience);
                 await using var killing = limit.Token.Register(process.Kill);
-                var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
+                var (output, error) = await process.ReadAllTextAsync(CancellationToken.None);
                 await process.WaitForExitAsync(CancellationToken.None);
-                return new(process.ExitCode, await output, await error);
+                return new(process.ExitCode, output, error);
             }
         }
     }

@@ -72,10 +72,10 @@ internal sealed partial class SlurmClient(string name, IReadOnlyList<string> opt
             start.Environment.Remove(variable);
         try
         {
-            using var process = Process.Start(start)!;
-            var (output, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
-            await process.WaitForExitAsync();
-            return process.ExitCode == 0 ? await output : throw new IOException($"Slurm's {program} failed:\n{(await errors).Trim()}");
+            var said = await Process.RunAndCaptureTextAsync(start);
+            return said.ExitStatus.ExitCode == 0
+                ? said.StandardOutput
+                : throw new IOException($"Slurm's {program} failed:\n{said.StandardError.Trim()}");
         }
         catch (Win32Exception e)
         {

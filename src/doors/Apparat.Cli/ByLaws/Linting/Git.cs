@@ -35,11 +35,8 @@ internal sealed class Git(string folder)
         try
         {
             using var git = Process.Start(start)!;
-            var error = git.StandardError.ReadToEndAsync();
-            using var output = new MemoryStream();
-            git.StandardOutput.BaseStream.CopyTo(output);
-            git.WaitForExit();
-            return (git.ExitCode, output.ToArray(), error.Result);
+            var (output, error) = git.ReadAllBytes();
+            return (git.WaitForExitStatus().ExitCode, output, Encoding.UTF8.GetString(error));
         }
         catch (Win32Exception e)
         {
