@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Apparat.Files;
 
 /// <summary>Reads every table, with any separator, any spelling of the headings, and titles or notes around the rows.</summary>
@@ -8,7 +6,6 @@ internal sealed class TableText
     // A title, a few lines about an export, empty rows: the headings stand below them.
     private const int RowsAboveHeadings = 30;
     private const int LongestHeading = 200;
-    private const char Nothing = '\0';
     private static readonly char[] Separators = [',', ';', '\t', '|'];
 
     private readonly Dictionary<string, int> _places = [];
@@ -95,7 +92,7 @@ internal sealed class TableText
             return null;
         }
         // Where one heading stands alone, a comma below it belongs to a number or a name.
-        var separator = tried.Width == 1 && tried.Cells.Length == 1 ? Nothing : tried.Separator;
+        var separator = tried.Width == 1 && tried.Cells.Length == 1 ? CsvSplitter.NoSeparator : tried.Separator;
         return Rest(file, text, separator, tried.Line, diagnostics);
     }
 
@@ -106,11 +103,15 @@ internal sealed class TableText
     /// <summary>Every row of a text whose headings are not known, at the separator that gives most of its first rows the same number of cells.</summary>
     internal static IEnumerable<(int Line, string[] Cells, bool IsBroken)> Cells(string text)
     {
-        return Split(text, Stated(text) ?? (HasHashesBetweenCells(text) ? '#' : Separators.MaxBy(UsualWidth)), hasRemarks: false);
+        return CsvSplitter.Split(
+            text,
+            Stated(text) ?? (HasHashesBetweenCells(text) ? '#' : Separators.MaxBy(UsualWidth)),
+            hasRemarks: false
+        );
 
         (int Rows, int Width) UsualWidth(char separator)
         {
-            var rows = Split(text, separator).Where(r => Width(r.Cells) > 0).Take(RowsAboveHeadings);
+            var rows = CsvSplitter.Split(text, separator).Where(r => Width(r.Cells) > 0).Take(RowsAboveHeadings);
             return rows.Where(r => !r.IsBroken && r.Cells.Length > 1)
                 .CountBy(r => r.Cells.Length)
                 .Select(width => (width.Value, width.Key))
@@ -161,7 +162,7 @@ internal sealed class TableText
     {
         ImmutableArray<string> headings = [];
         var rows = new List<(int, string[])>();
-        foreach (var (line, cells, isBroken) in Split(text, separator))
+        foreach (var (line, cells, isBroken) in CsvSplitter.Split(text, separator))
         {
             if (line < headingLine)
                 continue;
@@ -210,7 +211,7 @@ internal sealed class TableText
     {
         (char Separator, int Line, string[]? Cells, int Found, int Width) best = (separator, 1, null, -1, 0);
         var wanted = needed.Select(KeyOf).ToList();
-        foreach (var (line, cells, _) in Split(text, separator).Where(r => Width(r.Cells) > 0).Take(RowsAboveHeadings))
+        foreach (var (line, cells, _) in CsvSplitter.Split(text, separator).Where(r => Width(r.Cells) > 0).Take(RowsAboveHeadings))
         {
             var keys = cells.Where(cell => cell.Length <= LongestHeading).Select(KeyOf).ToHashSet();
             var found = wanted.Count(keys.Contains);
@@ -230,7 +231,8 @@ internal sealed class TableText
     {
         var first = text.AsSpan().TrimStart();
         first = first[..(first.IndexOf('\n') is var end and >= 0 ? end : first.Length)].Trim().Trim('"');
-        return first.StartsWith("sep=", StringComparison.OrdinalIgnoreCase) && first.Length > 4 ? first[4]
+        return first.StartsWith("sep=", StringComparison.OrdinalIgnoreCase) && first.Length > 4 && CsvSplitter.CanSeparate(first[4])
+                ? first[4]
             : first.Equals("sep=", StringComparison.OrdinalIgnoreCase) ? '\t'
             : null;
     }
@@ -238,92 +240,17 @@ internal sealed class TableText
     // A # is more often a number sign, so it parts cells only if the headings have no other separator and every row fits them.
     private static bool HasHashesBetweenCells(string text) =>
         !text.StartsWith('#')
-        && !text.AsSpan(0, EndOfLine(text, 0)).ContainsAny(Separators)
-        && Split(text, '#').Where(r => Width(r.Cells) > 0).Take(RowsAboveHeadings).Select(r => r.Cells.Length).Distinct().ToList() is [> 1];
+        && !text.AsSpan(0, EndOfFirstLine(text)).ContainsAny(Separators)
+        && CsvSplitter
+            .Split(text, '#')
+            .Where(r => Width(r.Cells) > 0)
+            .Take(RowsAboveHeadings)
+            .Select(r => r.Cells.Length)
+            .Distinct()
+            .ToList()
+            is [> 1];
 
     private static int Width(string[] cells) => Array.FindLastIndex(cells, c => c.Length > 0) + 1;
 
-    // Rows with the lines they start in. Text in quotes may run over several lines; spaces around cells and quotes do not count.
-    private static IEnumerable<(int Line, string[] Cells, bool IsBroken)> Split(string text, char separator, bool hasRemarks = true)
-    {
-        var (at, line, above) = (0, 1, new List<string>());
-        while (at < text.Length)
-        {
-            var start = line;
-            if ((hasRemarks || text[at] != '#') && IsRemark(text, at, separator))
-            {
-                at = EndOfLine(text, at) + 1;
-                line++;
-                continue;
-            }
-            var cells = new List<string>(above.Count);
-            var isBroken = false;
-            for (var more = true; more; )
-            {
-                var (cell, end, isWhole) = Cell(text, at, separator, cells.Count < above.Count ? above[cells.Count] : "");
-                cells.Add(cell);
-                isBroken |= !isWhole;
-                line += text.AsSpan(at, end - at).Count('\n');
-                more = end < text.Length && text[end] == separator && separator != Nothing;
-                at = end + 1;
-            }
-            (line, above) = (line + 1, cells);
-            yield return (start, [.. cells], isBroken);
-        }
-    }
-
-    private static (string Cell, int End, bool IsWhole) Cell(string text, int at, char separator, string above)
-    {
-        var start = at;
-        while (start < text.Length && text[start] is ' ' or '\t' && text[start] != separator)
-            start++;
-        if (start == text.Length || text[start] != '"')
-        {
-            var end = separator == Nothing ? EndOfLine(text, at) : Next(text, at, separator);
-            return (Trimmed(text.AsSpan(at..end), above), end, true);
-        }
-        var cell = new StringBuilder();
-        for (var from = start + 1; ; )
-        {
-            var quote = text.IndexOf('"', from);
-            if (quote < 0)
-                return (Trimmed(cell.Append(text.AsSpan(from)).ToString(), above), text.Length, false);
-            cell.Append(text, from, quote - from);
-            if (quote + 1 == text.Length || text[quote + 1] != '"')
-            {
-                var end = separator == Nothing ? EndOfLine(text, quote) : Next(text, quote, separator);
-                return (Trimmed(cell.ToString(), above), end, string.IsNullOrWhiteSpace(text[(quote + 1)..end]));
-            }
-            cell.Append('"');
-            from = quote + 2;
-        }
-    }
-
-    // Exports of old programs fill cells up with zero bytes. A long table repeats many cells, and keeps one copy.
-    private static string Trimmed(ReadOnlySpan<char> cell, string above) =>
-        cell.Trim().TrimEnd('\0').Trim() is var words && words.SequenceEqual(above) ? above : words.ToString();
-
-    private static int EndOfLine(string text, int at) => text.IndexOf('\n', at) is var end and >= 0 ? end : text.Length;
-
-    private static int Next(string text, int at, char separator)
-    {
-        var next = text.AsSpan(at).IndexOfAny(separator, '\n');
-        return next < 0 ? text.Length : at + next;
-    }
-
-    // A line that starts with # is a remark, unless it is a row: a heading "#", a number "#1", or an error of a spreadsheet.
-    private static bool IsRemark(string text, int at, char separator)
-    {
-        if (text[at] != '#')
-            return text.AsSpan(at).StartsWith("sep=", StringComparison.OrdinalIgnoreCase) && at == 0;
-        var line = text.AsSpan(at, EndOfLine(text, at) - at);
-        var cell = line[..(line.IndexOf(separator) is var end and >= 0 ? end : line.Length)];
-        return cell.Length == line.Length
-            || !(
-                cell.Length <= 1
-                || cell[1..].IndexOfAnyExceptInRange('0', '9') < 0
-                || cell is "#N/A"
-                || (cell[^1] is '!' or '?' && !cell.Contains(' '))
-            );
-    }
+    private static int EndOfFirstLine(string text) => text.IndexOf('\n') is var end and >= 0 ? end : text.Length;
 }
