@@ -25,13 +25,32 @@ public sealed partial class Documentation : AtTheConsole
         var page = new StringBuilder("# The command line\n\nWritten from the program's own help; a test holds it to that.\n\n");
         var all = (await Run("--help", "--all")).Out;
         Block(page, all);
-        foreach (Match command in CommandName().Matches(all))
+        foreach (var (heading, commands) in GroupsIn(all))
         {
-            page.Append("\n## ").Append(command.Groups["name"].Value).Append("\n\n");
-            Block(page, (await Run(command.Groups["name"].Value, "--help")).Out);
+            page.Append("\n## ").Append(heading).Append('\n');
+            foreach (var command in commands)
+            {
+                page.Append("\n### ").Append(command).Append("\n\n");
+                Block(page, (await Run(command, "--help")).Out);
+            }
         }
 
         Golden.Holds(page.ToString(), "docs", "reference", "command-line.md");
+    }
+
+    [Fact]
+    public async Task The_index_groups_the_commands_as_the_help_does()
+    {
+        var groups = GroupsIn((await Run("--help", "--all")).Out);
+        var index = await File.ReadAllLinesAsync(System.IO.Path.Combine(Golden.Root, "docs", "README.md"));
+
+        Assert.Equal(AllCommands().Subcommands.Count, groups.Sum(group => group.Commands.Length));
+        Assert.Equal(
+            groups.SelectMany(group => new[] { $"## {group.Heading}", $"Commands: `{string.Join("`, `", group.Commands)}`." }),
+            index.TakeWhile(line => line != "## Change the code").Where(IsHeadingOrCommands)
+        );
+
+        static bool IsHeadingOrCommands(string line) => line.Split(' ')[0] is "##" or "Commands:";
     }
 
     [Theory]
@@ -126,6 +145,12 @@ public sealed partial class Documentation : AtTheConsole
         let heading = line.TrimStart('#', ' ').ToLowerInvariant().Replace(' ', '-')
         select string.Concat(heading.Where(c => char.IsLetterOrDigit(c) || c is '-' or '_'));
 
+    private static List<(string Heading, string[] Commands)> GroupsIn(string help) =>
+        [
+            .. from Match listed in GroupOfCommands().Matches(help)
+            select (listed.Groups["heading"].Value, listed.Groups["name"].Captures.Select(name => name.Value).ToArray()),
+        ];
+
     private static void Block(StringBuilder page, string text) =>
         page.Append("```\n").AppendJoin('\n', text.Trim('\n').Split('\n').Select(line => line.TrimEnd())).Append("\n```\n");
 
@@ -136,8 +161,8 @@ public sealed partial class Documentation : AtTheConsole
     private static string[] Words(string command) =>
         [.. Word().Matches(command).Select(m => m.Groups["quoted"].Success ? m.Groups["quoted"].Value : m.Value)];
 
-    [GeneratedRegex(@"^  (?<name>[a-z]+) {2,}\S", RegexOptions.Multiline, matchTimeoutMilliseconds: 1000)]
-    private static partial Regex CommandName();
+    [GeneratedRegex(@"^(?<heading>.+):\n(?:  (?<name>[a-z][a-z-]*) {2,}\S.*\n)+", RegexOptions.Multiline, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex GroupOfCommands();
 
     // A command behind a dollar; above it perhaps the exit code it ends with; or a file that the reader is asked to write.
     [GeneratedRegex(

@@ -27,6 +27,18 @@ internal sealed class HelpWithExamples(Terminal terminal, HelpAction usual, IRea
         return ExitCode.Done;
     }
 
+    public static string HeadingOf(CommandGroup group) =>
+        group switch
+        {
+            CommandGroup.ByLaws => "Check by-laws",
+            CommandGroup.Seats => "Count seats and votes",
+            CommandGroup.Simulation => "Simulate an organisation",
+            CommandGroup.History => "Teach or study history",
+            CommandGroup.Lab => "Tools for research",
+            CommandGroup.Tools => "Tools for every job",
+            _ => throw new ArgumentOutOfRangeException(nameof(group)),
+        };
+
     private static string Opening(Command program) => $"{program.Description} Try these first:\n{UsageExamples.Of(program.Name)}\n";
 
     private string Short(Command program) =>
@@ -38,7 +50,7 @@ internal sealed class HelpWithExamples(Terminal terminal, HelpAction usual, IRea
         $"{program.Description}\n\n"
         + "Usage: apparat COMMAND [options], or apparat --version\n"
         + "For the options and examples of a command: apparat COMMAND --help\n\n"
-        + Listed(commands, c => c.Group)
+        + Listed([.. commands.OrderBy(c => c.Group)], c => HeadingOf(c.Group))
         + AmbiguousDateOrNumberPrompt.Help
         + ExitCode.Table;
 
