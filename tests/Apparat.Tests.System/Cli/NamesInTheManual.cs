@@ -15,6 +15,7 @@ public sealed partial class NamesInTheManual
         "Board",
         "Members",
         "UseGfmRules",
+        "Process.RunAndCaptureText",
         "TestResults",
         ".mcp/server.json",
         "corpus/docs/*",
