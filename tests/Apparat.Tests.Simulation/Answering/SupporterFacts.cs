@@ -54,7 +54,7 @@ public sealed class SupporterFacts : AtTheConsole
     public void The_patronage_among_ordinary_members_is_counted_and_changes_no_run()
     {
         var file = $"{CopyOf(Flagship)}/scenario.yaml";
-        File.WriteAllText(file, File.ReadAllText(file).Replace("\norgans:", "\norgans:\n  Ranks: {count: 1000, source: declared}"));
+        File.WriteAllText(file, File.ReadAllText(file).Replace("\nbodies:", "\nbodies:\n  Ranks: {count: 1000, source: declared}"));
         var party = ScenarioFile.Load(file);
         var members = party.Charter.Organs.First(body => body.Count is not null).Id;
 
