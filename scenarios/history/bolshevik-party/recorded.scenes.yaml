@@ -52,8 +52,11 @@ details:
     never:
       [Kaganovich follows Trotsky, Kaganovich follows Zinoviev, Kaganovich follows Kamenev,
        Kaganovich follows Bukharin, Kaganovich follows Rykov, Kaganovich follows Tomsky]
-  Voroshilov and Ordzhonikidze never deserted Stalin:
-    never: [Voroshilov deserts Stalin, Ordzhonikidze deserts Stalin]
+  Molotov, Voroshilov and Ordzhonikidze never deserted Stalin:
+    from: 1924-02
+    never:
+      [Voroshilov deserts Stalin, Ordzhonikidze deserts Stalin,
+       Molotov follows Trotsky, Molotov follows Zinoviev, Molotov follows Kamenev, Molotov follows Bukharin]
   Zinoviev and Kamenev turned against Stalin in 1925:
     from:    1925-01
     until:   1925-12

@@ -56,8 +56,8 @@ public sealed class TwoSuccessionsFacts : AtTheConsole
 
         int[] falls = [Fall("Kamenev"), Fall("Zinoviev"), Fall("Trotsky"), Fall("Bukharin")];
         Assert.Equal(falls.Order(), falls);
-        var namesDeserters = saved.Search!.Departures.Any(one => one.Scene == "Voroshilov and Ordzhonikidze never deserted Stalin");
-        Assert.Equal(ClosestRun.Desertions(run) > 0, namesDeserters);
+        Assert.Equal(3, ClosestRun.Desertions(run));
+        Assert.Contains(saved.Search!.Departures, one => one.Scene == "Molotov, Voroshilov and Ordzhonikidze never deserted Stalin");
 
         int Fall(string name) =>
             run.Entries.Last(e => e.Kind == TraceKind.Left && e.Organ == Stalin.Question!.Prize && run.Names[e.Person] == name).Turn.Index;

@@ -110,7 +110,7 @@ public sealed class PickedRunFacts : AtTheConsole
         Assert.Contains("The Party Congress will not hear it", run.Months[At("1924-05")].Event!.Text, StringComparison.Ordinal);
         Assert.Equal(("Kaganovich", "Stalin"), Boss("Ukraine", "1925-12"));
         Assert.Equal(("Zinoviev", "Zinoviev"), Boss("Leningrad", "1925-12"));
-        Assert.Contains("At the congress, Leningrad backs Zinoviev.", run.Months[At("1925-12")].Event!.Text, StringComparison.Ordinal);
+        Assert.Contains("At the congress, Leningrad backs Zinoviev", run.Months[At("1925-12")].Event!.Text, StringComparison.Ordinal);
         Assert.Contains(run.Months[At("1926-01")..], month => month.Event?.Text.Contains("Kirov becomes boss of Leningrad") == true);
         Assert.Equal(("Kirov", "Stalin"), Boss("Leningrad", "1926-12"));
         Assert.Empty(Out("1925-11"));
