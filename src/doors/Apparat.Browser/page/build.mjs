@@ -16,7 +16,7 @@ const laterParts = {
   formats:
     /^ADRaffy\.|^AngleSharp|^ExcelDataReader|^System\.(Collections\.(NonGeneric|Specialized)|ComponentModel\.(Primitives|TypeConverter)|Data|Net|Linq\.Expressions|Private\.Xml|Text\.Encoding\.CodePages)\./,
   history:
-    /^ADRaffy\.|^CsvHelper\.|^scenarios\/|^Apparat\.(Game|Hall|Seats|Simulation|Studies|Site\.Json)\.|^System\.(Console|Threading\.Tasks\.Parallel)\./,
+    /^ADRaffy\.|^CsvHelper\.|^scenarios\/|^Apparat\.(Game|Hall|History|Seats|Simulation|Studies|Site\.Json)\.|^System\.(Console|Threading\.Tasks\.Parallel)\./,
   explanation: /^explanation\.json$/,
 };
 
