@@ -36,6 +36,16 @@ public abstract class OnReleasedFiles : AtTheConsole
         return said.Json;
     }
 
+    /// <summary>The columns that older results have for parameters without effect.</summary>
+    protected static readonly string[] RetiredColumns =
+    [
+        "param_b_ban",
+        "param_ban_memory",
+        "param_foresight",
+        "param_graduated",
+        "param_slow_step",
+    ];
+
     /// <summary>What the commands of <c>commands.txt</c> answer. Several tests read it, so it is asked once.</summary>
     internal async Task<List<(string Command, Said Said)>> Answers() => _answers ??= await RunCommands();
 

@@ -20,8 +20,15 @@ public sealed class StoredResults : OnReleasedFiles
         await Run(["run", Path($"{folder}/{plan["scenario"]!["file"]}"), .. asThen, "--out", Path("now")]);
 
         Assert.All(["runs.csv", "turns.csv", "people.csv"], table =>
-            Assert.Equal(File.ReadAllText(Path($"{folder}/{table}")), File.ReadAllText(Path($"now/{table}")))
+            Assert.Equal(WithoutRetiredColumns(File.ReadAllText(Path($"{folder}/{table}"))), File.ReadAllText(Path($"now/{table}")))
         );
+
+        static string WithoutRetiredColumns(string csv)
+        {
+            var rows = csv.Split('\n').Select(line => line.Split(',')).ToList();
+            var retired = RetiredColumns.Select(name => Array.IndexOf(rows[0], name)).ToHashSet();
+            return string.Join('\n', rows.Select(cells => string.Join(',', cells.Where((_, column) => !retired.Contains(column)))));
+        }
     }
 
     [Theory]

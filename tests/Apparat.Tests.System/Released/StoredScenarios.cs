@@ -55,7 +55,7 @@ public sealed class StoredScenarios : OnReleasedFiles
     {
         await Run("run", Path("board"), "--with", Path("0.2.0/deeds.txt"), "--runs", "3", "--out", Path("now"));
 
-        Assert.Subset(Columns("now"), Columns("0.2.0/results"));
+        Assert.Subset(Columns("now"), Columns("0.2.0/results").Except(RetiredColumns).ToHashSet());
 
         HashSet<string> Columns(string folder) => [.. File.ReadLines(Path($"{folder}/runs.csv")).First().Split(',')];
     }
