@@ -86,6 +86,9 @@ public sealed class FilesAsSaved
 
         byte[] mixed = [.. Encoding.UTF8.GetBytes(People), .. Saved("Zo\u00EB,1970-01-01,2001-01-01,,1,declared\n", "windows-1252")];
         Assert.Contains("Line 2 then says \"J\u00C3\u00B6rg", Read(mixed).ShouldSay("APP142").Message);
+
+        byte[] strayFirst = [.. Saved(People, "windows-1252"), .. Encoding.UTF8.GetBytes("Zo\u00EB,1970-01-01,2001-01-01,,1,declared\n")];
+        Assert.Contains("Line 4 then says \"Zo\u00C3\u00AB", Read(strayFirst).ShouldSay("APP142").Message);
     }
 
     [Fact]
@@ -100,9 +103,11 @@ public sealed class FilesAsSaved
     }
 
     [Theory]
-    [InlineData("utf-16")]
-    [InlineData("utf-16BE")]
-    public void Utf16_needs_its_mark(string encoding) => Read(Encoding.GetEncoding(encoding).GetBytes(People)).ShouldSay("APP102");
+    [InlineData("utf-16", "")]
+    [InlineData("utf-16BE", "")]
+    [InlineData("utf-16", "\u201C")]
+    public void Utf16_needs_its_mark(string encoding, string start) =>
+        Read(Encoding.GetEncoding(encoding).GetBytes(start + People)).ShouldSay("APP102");
 
     [Fact]
     public void Text_copied_from_a_terminal_loses_its_colours() =>

@@ -1,14 +1,19 @@
 using System.Runtime.CompilerServices;
 using System.Text;
+using System.Text.RegularExpressions;
 using System.Text.Unicode;
 
 namespace Apparat.Files;
 
 /// <summary>Reads every text file into one form, whichever program saved it: line feeds, plain spaces and composed letters.</summary>
-internal static class TextFile
+internal static partial class TextFile
 {
     /// <summary>The largest file that is read, in bytes.</summary>
     public const int MostBytes = 8 << 20;
+
+    // The first two bytes of a letter in UTF-8, as Windows-1252 shows them.
+    [GeneratedRegex(@"[\u00C2-\u00F4][^\u0000-\u007F\u00C0-\u00FF]", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex GarbledLetter { get; }
 
     /// <summary>The text of a file; null, with a diagnostic, if it is too long or no text. A warning tells if its letters had to be guessed.</summary>
     public static string? Read(string path, ReadOnlySpan<byte> bytes, Diagnostics diagnostics) =>
@@ -59,12 +64,16 @@ internal static class TextFile
         using var reader = new StreamReader(new MemoryStream(bytes), isUtf8 ? Encoding.UTF8 : Windows1252());
         var text = reader.ReadToEnd();
         var isWestern = reader.CurrentEncoding.IsSingleByte;
-        if (IsUtf16WithoutMark(bytes))
+        // UTF-16 without its mark passes for other text, with a zero beside each letter.
+        if (text.Count('\0') > text.Length / 4)
             return Refuse(0);
         if (!isWestern)
             return isUtf8 || bytes.EndsWith(reader.CurrentEncoding.GetBytes(text)) ? text : Refuse(text.IndexOf('\uFFFD'));
 
-        var firstLetter = text.AsSpan().IndexOfAnyExceptInRange('\0', '\u007F');
+        // A file in UTF-8 with one stray byte is garbled everywhere but there, so a garbled letter is the one to show.
+        var firstLetter = GarbledLetter.Match(text) is { Success: true } garbled
+            ? garbled.Index
+            : text.AsSpan().IndexOfAnyExceptInRange('\0', '\u007F');
         // The five bytes that Windows-1252 does not use become control characters.
         if (text.AsSpan().ContainsAnyInRange('\u0080', '\u009F'))
             return Refuse(firstLetter);
