@@ -426,6 +426,14 @@ test("a what-if reports progress, and gives both shares", async () => {
   assert.deepEqual((await refusal("what_if", { ...small, changes: ["What if pigs could fly?"] })).changes, changes);
 });
 
+test("a what-if from the list takes the saved runs of its case", async () => {
+  const { changes } = await ask("what_if", history);
+  const told = [];
+  const result = await ask("what_if", { ...history, changes: [changes[0]] }, { onprogress: (step) => told.push(step.progress) });
+  assert.equal(result.runs, 1000);
+  assert.deepEqual(told, [0]);
+});
+
 test("cancelling stops the work, and the server goes on", async () => {
   const stop = new AbortController();
   const long = { ...history, changes: ["What if Lenin had died later?"], runs: 1000 };

@@ -47,20 +47,26 @@ internal sealed class ChangeEffectWording(Scenario scenario, RunOutcomes before,
             : "";
 
     public SupporterTable? Supporters =>
-        IsUnchanged || _runs < RunOutcomes.FewestToJudge || before.MissedRecord(scenario) is not null
+        IsUnchanged || _runs < RunOutcomes.FewestToJudge || Miss is not null
             ? null
             : SupporterTable.Of(scenario, ("with the change", after.Supporters), ("unchanged", before.Supporters?.Take(_runs)));
 
+    /// <summary>A sentence if the unchanged runs miss what really happened, so that no share says anything; else null.</summary>
+    public string? Miss => before.MissedRecord(scenario);
+
+    /// <summary>The holder's wins without the change (first) and with it.</summary>
+    public PairedCounts Wins => Count(fates => fates[_holder] == RunOutcomes.Wins);
+
     public ChangeView View(string command)
     {
-        var counts = Count(fates => fates[_holder] == RunOutcomes.Wins);
+        var counts = Wins;
         var (first, second) = (CardResultsWording.Share(counts, first: true), CardResultsWording.Share(counts, first: false));
         var wins = Share($"{Holder} wins", counts);
         ShareChange[] seats = [.. _names.Select((name, i) => Share(name, Count(fates => fates[i] != RunOutcomes.Out)))];
         var exactly = $"With nothing changed, {Holder} wins {Figures.InHundredNamed(first)}.";
         if (!IsUnchanged)
             exactly += $" With the change, it happens {Figures.InHundred(second)}: a difference of {Figures.OfHundred(counts.Difference)}.";
-        var miss = before.MissedRecord(scenario);
+        var miss = Miss;
         var losses = Share($"{Holder} loses", Count(fates => fates[_holder] == RunOutcomes.Out));
         // The wins alone would mislead if the losses rise with them, or if only the losses move.
         var leadsWithLosses = losses.IsClear && (!wins.IsClear || (wins.Rises && losses.Rises));

@@ -44,7 +44,8 @@ internal sealed class WhatIfPlayer(WhatIfRequest request, Simulator simulator, C
                     $"The menu has no number {number}. Choose 1 to {menu.Length}, or leave the number out to see them."
                 );
 
-    private async Task<PlayedWhatIf> Play(Scenario scenario, string question, PeriodChange played)
+    /// <summary>For a door that has read the change itself.</summary>
+    public async Task<PlayedWhatIf> Play(Scenario scenario, string question, PeriodChange played)
     {
         var runs = request.Runs ?? WhatIfRequest.UsualRuns;
         var (before, after) = (Plan(played.Baseline), Plan(played.Change));

@@ -2,15 +2,14 @@ using System.Text.Json.Nodes;
 
 namespace Apparat.Cli;
 
-/// <summary><c>what_if</c>: a shipped case with and without a change, as <c>apparat what-if</c> plays it. It stores nothing.</summary>
+/// <summary><c>what_if</c>: a shipped case with and without a change, as <c>apparat what-if</c> plays it. It uses saved runs, and stores nothing.</summary>
 internal static class WhatIfTool
 {
-    private const int UsualRuns = 100;
-
     public static JsonObject Run(ShippedCases cases, ToolArguments call, ToolCallProgress work)
     {
         work.Report(0);
-        var (scenario, changes) = (cases.Open(call).Scenario, call.Texts("changes"));
+        var open = cases.Open(call);
+        var (scenario, changes) = (open.Scenario, call.Texts("changes"));
         if (changes is [])
             return Choices(scenario);
         var readings = Array.ConvertAll(changes, words => WhatIf.Read(scenario, words));
@@ -21,43 +20,33 @@ internal static class WhatIfTool
             string.Join(' ', readings.Select(one => one.Says)),
             []
         );
-        var played = PeriodChange.Of(scenario, string.Join(' ', changes), all);
-        var change = CheckRulesTool.Read(call, () => ScenarioFile.Change(scenario, [played.Words], [])!);
-        var (runs, seed) = (call.Whole("runs") ?? UsualRuns, call.Whole("seed") ?? Simulate.UsualSeed);
-        var answer = Compared(change);
-        var lead = ComparisonReport.Of(scenario.Name, answer, null, "").Lead;
-        if (JobComparison.Of(scenario, played.Baseline, played.Change) is { } job)
-            lead = lead.Add(job.Beside(scenario, Compared(job.Change).Difference.Second));
+        var asked = string.Join(' ', changes);
+        var played = PeriodChange.Of(scenario, asked, all);
+        CheckRulesTool.Read(call, () => ScenarioFile.Change(scenario, [played.Words], []));
+        var request = new WhatIfRequest(open.Folder!, Choice: "")
+        {
+            Runs = call.Whole("runs"),
+            Seed = (ulong)(call.Whole("seed") ?? Simulate.UsualSeed),
+        };
+        var player = new WhatIfPlayer(request, new(() => new LocalRunner()) { Progress = work }, work.Cancel);
+        var wording = player.Play(scenario, asked, played).GetAwaiter().GetResult().Wording;
+        var view = wording.View(command: "");
+        string?[] caveats =
+        [
+            wording.Miss is { } miss ? $"{miss} Do not quote the percentages." : null,
+            "This is what the model does, not what history would have done.",
+            view.Basis,
+        ];
         return new()
         {
             ["understood_as"] = played.Says,
-            ["answer"] = string.Join(' ', lead),
-            ["percent_as_it_was"] = Show(answer.Difference.First),
-            ["percent_with_the_change"] = Show(answer.Difference.Second),
-            ["runs"] = runs,
-            ["seed"] = seed,
-            ["caveats"] = JsonArrays.Of(
-                answer
-                    .Cautions.Select(caution => caution.What)
-                    .Except(lead)
-                    .Take(3)
-                    .Prepend(
-                        $"This is what the model does, not what history would have done. {SimulationWording.AssumedSupport(scenario, "It")}".TrimEnd()
-                    ),
-                text => text
-            ),
+            ["answer"] = string.Join(' ', [view.Headline, .. view.Story]),
+            ["percent_as_it_was"] = Show(CardResultsWording.Share(wording.Wins, first: true)),
+            ["percent_with_the_change"] = Show(CardResultsWording.Share(wording.Wins, first: false)),
+            ["runs"] = view.Runs,
+            ["seed"] = request.Seed,
+            ["caveats"] = JsonArrays.Of(caveats.OfType<string>(), text => text),
         };
-
-        CounterfactualAnswer Compared(Amendment with)
-        {
-            var (start, outcome) = (played.StartIn(scenario), Counterfactual.About(scenario, null));
-            var compared = Counterfactual
-                .Run(start, played.Baseline, with, outcome, (ulong)seed, runs, new LocalRunner(), work, work.Cancel)
-                .GetAwaiter()
-                .GetResult();
-            work.Cancel.ThrowIfCancellationRequested();
-            return compared;
-        }
     }
 
     private static JsonObject Choices(Scenario scenario) =>
