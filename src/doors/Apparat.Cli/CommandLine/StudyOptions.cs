@@ -29,6 +29,11 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
     /// <summary>For the commands that add these options too.</summary>
     public ClusterOptions Cluster { get; } = new(terminal);
 
+    /// <summary>Whether, without a number of runs, the command makes only <see cref="EnoughRuns"/>.</summary>
+    public bool CanStopEarly { get; init; }
+
+    public bool StopsEarly(ParseResult parse) => CanStopEarly && parse.GetResult(Runs) is null or { Implicit: true };
+
     public void AddTo(Command command)
     {
         command.Arguments.Add(Scenario);
@@ -114,8 +119,7 @@ internal sealed class StudyOptions(Terminal terminal, int standard, string what)
                 verb,
                 parse.GetValue(Scenario)!,
                 .. more,
-                "--runs",
-                $"{parse.GetValue(Runs)}",
+                .. StopsEarly(parse) ? [] : new[] { "--runs", $"{parse.GetValue(Runs)}" },
                 "--seed",
                 $"{parse.GetValue(Seed)}",
                 .. parse.GetValue(_account) is { } account ? new[] { "--account", account } : [],

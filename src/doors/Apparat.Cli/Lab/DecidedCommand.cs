@@ -10,8 +10,11 @@ internal sealed class DecidedCommand(Terminal terminal)
         var study = new StudyOptions(
             terminal,
             new DecidedSizes().Runs,
-            "Number of runs for each month examined. Each turning point found is tested with the same number of new runs."
-        );
+            "Number of runs for each month examined. Each turning point found is tested with the same number of new runs. By default the runs stop when each share is within five points."
+        )
+        {
+            CanStopEarly = true,
+        };
         var on = SharedOptions.Text(
             "--on",
             "OUTCOME(X)",
@@ -56,6 +59,7 @@ internal sealed class DecidedCommand(Terminal terminal)
                     TurningPoints = parse.GetValue(turns),
                     Searched = parse.GetValue(moves),
                     TriesDeeds = true,
+                    StopsEarly = study.StopsEarly(parse),
                 };
                 var (name, isAsFiled) = (parse.GetValue(study.Scenario)!, study.IsAsFiled(parse));
                 var fit = parse.GetValue(run) is null ? saved.Find(parse, name, scenario, isAsFiled) : null;

@@ -18,7 +18,7 @@ internal sealed class ExplainCommand(Terminal terminal)
     private readonly SavedFitOption _fit = new(terminal);
     private readonly Option<int> _runs = SharedOptions.Runs(
         new ExplainSizes().Pair,
-        "Number of runs for each version in the first comparison; the other parts grow with it. By default 400 to 2500, fewer for a large scenario."
+        "Number of runs for each version in the first comparison; the other parts grow with it. By default the answer stops when each share is within five points, and --full has 400 to 2500."
     );
     private readonly Option<ulong> _seed = SharedOptions.Seed();
     private readonly Option<int> _threads = SharedOptions.Threads();

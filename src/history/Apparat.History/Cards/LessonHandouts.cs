@@ -203,7 +203,7 @@ internal sealed class LessonHandouts(Scenario scenario, ImmutableArray<string> o
             Lines =
             [
                 Invariant(
-                        $"With all cards, {Holder} wins {Percent(all)} of the runs, which start in {scenario.Calendar.From.Year}. {StartWording.AssumedSupport(scenario)}"
+                        $"With all cards, {Holder} wins {Percent(all)} of the runs, which start in {scenario.Calendar.From.Year}. {StartWording.UntestedSupport(scenario)}"
                     )
                     .Trim(),
             ],

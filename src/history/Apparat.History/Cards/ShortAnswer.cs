@@ -32,7 +32,7 @@ internal static class ShortAnswer
             yield return $"Of the others, {Named(next)} helps most.";
         if (all.High < 0.9)
             yield return $"Even with every cause at work, {(all.High < 0.5 ? "most" : "many")} replays end differently.";
-        if (PowersIn(t, asked) > 0 && StartWording.AssumedSupport(t.Table.Scenario) is { Length: > 0 } assumed)
+        if (PowersIn(t, asked) > 0 && StartWording.UntestedSupport(t.Table.Scenario) is { Length: > 0 } assumed)
             yield return assumed;
 
         string Named(CardEffect e) => $"\"{t.Cards[e.Card].Name}\"";

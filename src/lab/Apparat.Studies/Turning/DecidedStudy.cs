@@ -77,15 +77,28 @@ internal sealed class DecidedStudy : IStudy<Decided>
     // One step after the other; a later step is worked out from what the earlier ones gave.
     private IEnumerable<IEnumerable<EnsemblePlan>> Steps(EnsembleSet soFar)
     {
-        yield return Grid().Select(t => Plan(t, Choosing));
-        yield return Months(soFar).Select(t => Plan(t, Choosing));
-        var months = Jumps(soFar).ToList();
-        yield return months.SelectMany(t => new[] { Plan(t, Measuring), Plan(t + 1, Measuring) });
+        yield return Grid().SelectMany(t => UntilEnough(soFar, [Plan(t, Choosing)]));
+        yield return Months(soFar).SelectMany(t => UntilEnough(soFar, [Plan(t, Choosing)]));
+        yield return UntilEnough(soFar, [.. Jumps(soFar).SelectMany(t => new[] { Plan(t, Measuring), Plan(t + 1, Measuring) })]);
         var searched = Searched(TurningPoints(soFar)).ToList();
-        yield return searched.SelectMany(p => _moves(p).Select(m => Plan(p.Turn.Index, Choosing, m.Change)));
+        // The runs that choose a move are not shown, so the first step of them will do.
+        var choosingMoves = _sizes.StopsEarly ? [.. Choosing.Take(EnoughRuns.Step)] : Choosing;
+        yield return searched.SelectMany(p => _moves(p).Select(m => Plan(p.Turn.Index, choosingMoves, m.Change)));
         yield return searched.SelectMany(p =>
-            Best(soFar, p).Select(b => Plan(p.Turn.Index, Measuring, b.Move.Change)).Prepend(Plan(p.Turn.Index, Measuring))
+            UntilEnough(soFar, [Plan(p.Turn.Index, Measuring), .. Best(soFar, p).Select(b => Plan(p.Turn.Index, Measuring, b.Move.Change))])
         );
+    }
+
+    // Versions that are compared get the same runs: those that are enough for all of them, or else one step more than they have.
+    private EnsemblePlan[] UntilEnough(EnsembleSet soFar, EnsemblePlan[] plans)
+    {
+        for (var runs = EnoughRuns.Step; _sizes.StopsEarly && runs < _runs; runs += EnoughRuns.Step)
+        {
+            var shorter = Array.ConvertAll(plans, plan => plan with { Numbers = plan.Numbers[..runs] });
+            if (soFar.Missing(shorter).Count > 0 || shorter.All(plan => EnoughRuns.For(Value(soFar.Rows(plan)))))
+                return shorter;
+        }
+        return plans;
     }
 
     private ImmutableArray<int> Choosing => [.. Enumerable.Range(0, _runs)];
@@ -101,7 +114,7 @@ internal sealed class DecidedStudy : IStudy<Decided>
         var grid = Grid().ToList();
         return grid.Zip(grid.Skip(1))
             .Select(i => (From: i.First, Until: i.Second, Jump: JumpOf(soFar, i.First, i.Second, Choosing)))
-            .Where(i => i.Jump.Counts.Runs > 0)
+            .Where(i => MayTurn(i.Jump))
             .OrderByDescending(i => Math.Abs(i.Jump.Change.Value))
             .ThenBy(i => i.From)
             .Take(_sizes.Refined)
@@ -115,12 +128,15 @@ internal sealed class DecidedStudy : IStudy<Decided>
         return known
             .Where(t => known.Contains(t + 1))
             .Select(t => (Turn: t, Jump: JumpOf(soFar, t, t + 1, Choosing)))
-            .Where(j => j.Jump.Counts.Runs > 0)
+            .Where(j => MayTurn(j.Jump))
             .OrderByDescending(j => Math.Abs(j.Jump.Change.Value))
             .ThenBy(j => j.Turn)
             .Take(_sizes.TurningPoints)
             .Select(j => j.Turn);
     }
+
+    // A stretch that changed no run would not be shown, so a quick answer looks no closer at it.
+    private bool MayTurn(Difference jump) => _sizes.StopsEarly ? jump.Counts.OnlyFirst + jump.Counts.OnlySecond > 0 : jump.Counts.Runs > 0;
 
     private ImmutableArray<TurningPoint> TurningPoints(EnsembleSet soFar) =>
         [
@@ -209,4 +225,7 @@ public sealed record DecidedSizes
 
     /// <summary>Whether deeds are among the moves, which makes about three times as many.</summary>
     public bool TriesDeeds { get; init; }
+
+    /// <summary>Whether a point gets fewer runs if those are <see cref="EnoughRuns"/>.</summary>
+    internal bool StopsEarly { get; init; }
 }

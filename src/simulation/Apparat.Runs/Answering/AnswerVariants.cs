@@ -18,11 +18,19 @@ internal sealed class AnswerVariants
     private readonly ulong _seed;
     private readonly int _sideRuns;
 
-    public AnswerVariants(Scenario scenario, FitResult? fit, ulong seed, ExplainSizes sizes, WhatIfTiming start = WhatIfTiming.Throughout)
+    /// <param name="runsSoFar">For an answer that stops early: the runs of each pair, and the most of any other version.</param>
+    public AnswerVariants(
+        Scenario scenario,
+        FitResult? fit,
+        ulong seed,
+        ExplainSizes sizes,
+        WhatIfTiming start = WhatIfTiming.Throughout,
+        int? runsSoFar = null
+    )
     {
         (Fit, scenario) = (fit, fit?.Best(scenario) ?? scenario);
         (Scenario, _seed, Timing) = (scenario, seed, start);
-        _sideRuns = sizes.Pair < Thorough ? Math.Max(1, sizes.Pair / 2) : sizes.Pair;
+        _sideRuns = Math.Min(runsSoFar ?? int.MaxValue, sizes.Pair < Thorough ? Math.Max(1, sizes.Pair / 2) : sizes.Pair);
         var question = scenario.Question!;
         var headline = scenario.Outcomes.First(o => o.Name == question.Headline);
         Support = SupportIn(scenario);
@@ -41,7 +49,7 @@ internal sealed class AnswerVariants
 
         OfficePowersComparison From(DateOnly? branch, string name, int runs)
         {
-            var (with, without) = new Window(scenario, headline, branch, seed, runs, 0, 0).Pair;
+            var (with, without) = new Window(scenario, headline, branch, seed, runsSoFar ?? runs, 0, 0).Pair;
             return new(name, RunOutcomes.CountingSupporters(with), RunOutcomes.CountingSupporters(without));
         }
 

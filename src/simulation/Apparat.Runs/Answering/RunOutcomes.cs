@@ -52,6 +52,19 @@ internal sealed record RunOutcomes(string[] Fates, int[] Support, DeedCount[] De
             ];
     }
 
+    /// <summary>Whether there are <see cref="EnoughRuns"/> for each fate of each contender, and for the runs that nobody wins.</summary>
+    public bool AreEnough()
+    {
+        if (Fates is not [var first, ..])
+            return false;
+        var ofContenders =
+            from contender in Enumerable.Range(0, first.Length)
+            from fate in new[] { Wins, Seated, Out }
+            select Frequency.Of(Fates, fates => fates[contender] == fate);
+        var undecided = Frequency.Of(Fates, fates => !fates.Contains(Wins, StringComparison.Ordinal));
+        return ofContenders.Append(undecided).All(frequency => EnoughRuns.For(frequency.Share));
+    }
+
     /// <summary>The most frequent winner comes first.</summary>
     public List<(PersonId Contender, Frequency Wins)> WinsOfEach(Scenario scenario) => Ranked(scenario, (fates, at) => fates[at] == Wins);
 

@@ -4,7 +4,7 @@ namespace Apparat.Runs;
 internal static class StartWording
 {
     /// <summary>The input that none of the tests of an explanation varies; empty if the scenario does not have it.</summary>
-    public static string AssumedSupport(Scenario scenario)
+    public static string UntestedSupport(Scenario scenario)
     {
         var holder = scenario.Question!.Holder;
         return scenario.Cast.StartingSupport(holder) is not { } share

@@ -62,6 +62,9 @@ internal sealed record ExplainRequest(string Name)
 
     public bool NeedsStudy => Depth > ExplainDepth.Answer || IsExact;
 
+    /// <summary>Whether only the answer is asked for, with no number of runs. New runs then stop as soon as they are <see cref="EnoughRuns"/>.</summary>
+    public bool MayStopEarly => Runs is null && !NeedsStudy && SavedResults != SavedResultsUse.Renew;
+
     /// <summary>The options that change the scenario.</summary>
     public string[] Changes => [.. StudyInput.Repeating(With, Set), .. Account is null ? [] : new[] { $"--account {Account}" }];
 
@@ -72,7 +75,8 @@ internal sealed record ExplainRequest(string Name)
     public bool FitsSavedResults => IsAsFiled && Depth != ExplainDepth.Everything && !IsExact && !IgnoresFit && !NeedsEveryRun;
 
     /// <summary>The command that gives the same answer again.</summary>
-    public string CommandFor(int runs)
+    /// <param name="runs">Null if they stop early.</param>
+    public string CommandFor(int? runs)
     {
         var words = new List<string> { $"apparat explain {Name}" };
         if (IsOnSite)
@@ -83,6 +87,8 @@ internal sealed record ExplainRequest(string Name)
             words.Add("--exact");
         if (IgnoresFit)
             words.Add("--prior");
-        return string.Join(' ', [.. words, $"--runs {runs} --seed {Seed}", .. Changes]);
+        if (runs is not null)
+            words.Add($"--runs {runs}");
+        return string.Join(' ', [.. words, $"--seed {Seed}", .. Changes]);
     }
 }

@@ -29,7 +29,7 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
         var frame = record with
         {
             Program = ProgramVersion.Line,
-            Command = request.CommandFor(runs),
+            Command = request.CommandFor(StopsEarly(saved) ? null : runs),
             Provisions = Explain.Provisions(scenario),
             Divisions = [.. RecordedDivisions()],
             Named = request.IsOnSite || _name == ScenarioFile.StandardInput ? "" : _name,
@@ -93,6 +93,9 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
         return null;
     }
 
+    // Saved results keep their number of runs, also when they are repeated.
+    private bool StopsEarly(SavedWork saved) => request.MayStopEarly && saved.File is null;
+
     private int UsualRuns(Scenario scenario)
     {
         if (request.Depth == ExplainDepth.Everything)
@@ -137,7 +140,8 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
         var (runner, progress, set) = (simulator.Runner(), simulator.Progress, new EnsembleSet());
         var sizes = AnswerVariants.SizesOfTheStudy(scenario, UsualSizes.For(runs)) with { Exact = request.IsExact };
         var timing = saved.Results?.Trials.Timing ?? WhatIfTiming.Throughout;
-        var trials = new AnswerVariants(scenario, saved.Fit, request.Seed, sizes, timing) { Changes = string.Join(' ', request.Changes) };
+        int? runsSoFar = StopsEarly(saved) ? EnoughRuns.Step : null;
+        var trials = Trials();
         var additional =
             request.Depth == ExplainDepth.Everything
                 ? new AdditionalAnalyses(
@@ -155,11 +159,23 @@ internal sealed class Explainer(ExplainRequest request, Simulator simulator, Can
         if (additional is not null)
             frame = frame with { Companions = await additional.Answer(set, runner, progress, cancel) };
         var versions = await SimulationResults.Simulate(await WantedVersions(), set, runner, progress, cancel);
+        while (runsSoFar < EnoughRuns.Most && !cancel.IsCancellationRequested && versions.Values.Any(NeedsMore))
+        {
+            runsSoFar += EnoughRuns.Step;
+            trials = Trials();
+            versions = await SimulationResults.Simulate(await WantedVersions(), set, runner, progress, cancel);
+        }
 
         var tables = study is null ? SimulationResults.InShort(trials, set, frame.Command) : ExplanationReport.OfTheRuns(study, frame);
         // The page follows the same vote as with the saved results.
         var results = new SimulationResults(trials, versions, tables) { ToldRun = saved.Results?.ToldRun ?? 0, Pick = saved.Results?.Pick };
         return new(scenario, answer, results, frame) { SimulatedRuns = set.Runs, Contributions = study?.Shares ?? [] };
+
+        // A side version that has fewer runs than the others has all that it may get.
+        bool NeedsMore(RunOutcomes outcomes) => outcomes.Fates.Length == runsSoFar && !outcomes.AreEnough();
+
+        AnswerVariants Trials() =>
+            new(scenario, saved.Fit, request.Seed, sizes, timing, runsSoFar) { Changes = string.Join(' ', request.Changes) };
 
         // Of a model that misses its own case, a page shows only the first pair.
         async Task<IEnumerable<EnsemblePlan>> WantedVersions()

@@ -27,7 +27,7 @@ internal static class EndingsSection
                     .SelectMany(w => new[] { Row(w.First, "with", w.Second.With), Row(w.First, "without", w.Second.Without) }),
             ]
         );
-        ReportBlock[] support = StartWording.AssumedSupport(a.Scenario) is { Length: > 0 } assumed
+        ReportBlock[] support = StartWording.UntestedSupport(a.Scenario) is { Length: > 0 } assumed
             ? [new Paragraph($"{assumed} To try that: apparat robustness.")]
             : [];
         return new("endings", "In a computer model: wins, stalemates and defeats", [table, .. support]);
