@@ -36,6 +36,7 @@ internal static class WhatIfTool
             wording.Miss is { } miss ? $"{miss} Do not quote the percentages." : null,
             "This is what the model does, not what history would have done.",
             view.Basis,
+            .. scenario.Question!.Scope,
         ];
         return new()
         {
