@@ -43,6 +43,19 @@ public sealed class RowGrammarLaws
         }
     }
 
+    [Theory]
+    [InlineData("amend-needs", "nobody", "members")]
+    [InlineData("amend-at", "any", "annual")]
+    [InlineData("remove-of", "all", "members")]
+    [InlineData("proxies", "yes", "no")]
+    [InlineData("proxies", "at most 5 each", "at most 2 each")]
+    public void Of_two_readings_the_higher_hurdle_holds_in_either_order(string id, string lower, string higher)
+    {
+        Assert.Equal([higher, higher], [Chosen($"{lower} ?? {higher}"), Chosen($"{higher} ?? {lower}")]);
+
+        string Chosen(string words) => FactWording.Of(RowGrammar.Read(new(BodyIds.Board, id), words, RowContext.Usual).Value!);
+    }
+
     [Fact]
     public void An_added_word_that_bears_on_the_count_is_never_dropped()
     {

@@ -47,9 +47,14 @@ internal static class RowGrammar
             DeliveryRow delivery => delivery.Delay?.Days.Most ?? 0,
             RepeatRow repeat => repeat.Meetings,
             FreeRow { IsFree: false } => 1,
-            BodyRow or NameRow or OwnSeatRow or MethodRow => 0,
-            RuleRow or ProxyRow or MonthRow => 0,
-            PowerRow or DecidersRow or FreeRow or ScopeRow or OccasionRow or ConsentRow or EntrenchmentRow => 0,
+            ConsentRow consent => consent.Bodies.Length,
+            // The narrower a right, the higher the hurdle.
+            ScopeRow { Choosers: [_, ..] choosers } => 1.0 / choosers.Length,
+            OccasionRow { Kinds: [_, ..] kinds } => 1.0 / kinds.Length,
+            ProxyRow { MostHeld: { } most } => 1.0 / most,
+            ProxyRow { AreAllowed: false } => int.MaxValue,
+            BodyRow or NameRow or OwnSeatRow or MethodRow or RuleRow or ProxyRow or MonthRow => 0,
+            PowerRow or DecidersRow or FreeRow or ScopeRow or OccasionRow or EntrenchmentRow => 0,
             OutsideRow or ElectorateRow or FirstPeriodRow or HandoverRow or VerdictRow or UnreadRow or GapRow or Doubt => 0,
         };
 
