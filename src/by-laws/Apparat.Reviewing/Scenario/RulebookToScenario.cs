@@ -107,6 +107,7 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
             {
                 Tails = proxies.MostHeld is { } most ? [new EachAtMost(most)] : [],
             },
+            WaitRow { Length.Count: > 0 } wait when body == Members => new WaitingPeriod(body, PeriodOf(wait.Length)),
             BodyRow or NameRow or SizeRow or SeatRow or OwnSeatRow or MethodRow => null,
             TermRow or TermLimitRow or RetirementRow or LeadRow => null,
             WaitRow or IntervalRow or ProxyRow or DeliveryRow or MonthRow or PowerRow or DecidersRow or WayRow or EntrenchmentRow => null,
@@ -123,6 +124,9 @@ internal sealed class RulebookToScenario(Rulebook book, RulebookBodies bodies, C
                 ),
             ];
     }
+
+    private static Period PeriodOf(NoticeLength length) =>
+        length.Kind == DayKind.Months ? new(length.Count, TimeUnit.Months) : new(length.Days.Least, TimeUnit.Days);
 
     private static string[] OccasionOf(RuleRow row) =>
         row is { Id: RuleIds.Quorum, Key.Case: MeetingKind.Special or MeetingKind.Regular } ? [ChosenQuorums.OnlyAt(row.Key.Case)] : [];

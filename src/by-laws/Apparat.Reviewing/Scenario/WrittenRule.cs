@@ -83,6 +83,7 @@ internal sealed record WrittenRule(Rule Rule, Excerpt? Sentence, ImmutableArray<
             Requisitions request => request.Who.Quantity,
             TermLimit limit => limit with { Tails = [] },
             HearsAppeals appeal => appeal.Against,
+            WaitingPeriod waiting => waiting.Wait.InMonths(),
             _ => null,
         };
 
