@@ -56,6 +56,17 @@ public sealed class UpgradeFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task It_fails_if_a_power_was_denied_and_is_now_confirmed()
+    {
+        await Run("rules", Document, "--confirm", "expelled_by=board@5");
+        await Run("rules", Document, "--confirm", "board_amends=silent");
+        await WriteBaseline("0.7.5", knewThem: false);
+        await Run("rules", Document, "--confirm", "board_amends=majority@5");
+
+        Assert.Equal(ExitCode.Findings, (await Run("lint", Document, "--baseline", Baseline)).Code);
+    }
+
+    [Fact]
     public async Task Writing_it_again_keeps_the_reasons_of_entries_that_have_expired()
     {
         await Run("lint", Document, "--write-baseline", Baseline);

@@ -19,10 +19,7 @@ internal sealed class AcceptedMatcher(LintedCharter charter)
         string.Concat(charter.Source!.Sentences.SelectMany(s => s.Text).Where(c => char.IsLetterOrDigit(c) || c is '/' or '%'));
 
     private IEnumerable<string> Answers =>
-        charter
-            .Source!.Book!.Rows.Where(row => row.IsConfirmed)
-            .Select(row => $"{row.Key}={FactWording.Of(row)}")
-            .Order(StringComparer.Ordinal);
+        charter.Source!.Book!.Rows.Where(row => row.IsConfirmed).Select(row => $"{row.Key}={AnswerIn(row)}").Order(StringComparer.Ordinal);
 
     private Dictionary<string, string> Sentences => field ??= charter.Source!.Sentences.ToDictionary(s => s.Id, s => s.Text);
 
@@ -68,6 +65,9 @@ internal sealed class AcceptedMatcher(LintedCharter charter)
             .SelectMany(_ => others, (kept, other) => kept.Concat(other).Concat(finding.ClauseIds.Distinct().Skip(MostCompared)))
             .Any(cited => finding.FingerprintWith(cited) == entry.Fingerprint);
     }
+
+    // FactWording has the same word for a power and for its absence, and for an entrenchment either way.
+    private static string AnswerIn(Row row) => row is GapRow or EntrenchmentRow { IsEntrenched: false } ? "no" : FactWording.Of(row);
 
     private static IEnumerable<string[]> SubsetsOf(string[] all) =>
         all is [var first, .. var rest]
