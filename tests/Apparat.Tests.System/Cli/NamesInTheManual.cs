@@ -30,8 +30,11 @@ public sealed partial class NamesInTheManual
     {
         var dead =
             from page in Files
-            where page is "/README.md" or "/CONTRIBUTING.md" || (page.StartsWith("/docs/", StringComparison.Ordinal) && IsMarkdown(page))
-            let isForDevelopers = page is "/CONTRIBUTING.md" || page.StartsWith("/docs/development/", StringComparison.Ordinal)
+            where
+                page is "/README.md" or "/CONTRIBUTING.md" or "/CODE-MAP.md"
+                || (page.StartsWith("/docs/", StringComparison.Ordinal) && IsMarkdown(page))
+            let isForDevelopers = page is "/CONTRIBUTING.md" or "/CODE-MAP.md"
+                || page.StartsWith("/docs/development/", StringComparison.Ordinal)
             from name in DeadNames(File.ReadAllText(Repository.Root + page), isForDevelopers)
             select $"{page[1..]} names {name}, which does not exist.\n";
 

@@ -1,6 +1,6 @@
 namespace Apparat.Tallying;
 
-/// <summary>The one count of quorums, motions and elections: a function of a rule and the facts, which reads no document.</summary>
+/// <summary>The one count of a real meeting's quorums, motions and elections: a function of a rule and the facts, which reads no document.</summary>
 public static class MeetingCount
 {
     /// <summary>Tests the quorum, and then the votes or the candidates' totals.</summary>
