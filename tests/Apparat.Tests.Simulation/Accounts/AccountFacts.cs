@@ -95,16 +95,14 @@ public sealed class AccountFacts
         var record = Accounts.Recorded(Complete.Value)!;
         var calendar = Complete.Value.Calendar;
 
-        Assert.Equal(1, record["defeats_stalin"]);
-        Assert.Equal(0, record["out_stalin"]);
+        Assert.False(double.IsNaN(record["defeats_stalin_first"]));
+        Assert.Equal(double.NaN, record["out_stalin_first"]);
         Assert.Equal(0, record["heads_stalin_first"]);
-        Assert.Equal(1, record["out_trotsky"]);
         Assert.Equal(calendar.At(new DateOnly(1926, 10, 23)).Index, record["out_trotsky_first"]);
         Assert.Equal(calendar.At(new DateOnly(1926, 7, 23)).Index, record["out_zinoviev_first"]);
-        Assert.Equal(calendar.At(new DateOnly(1929, 11, 17)).Index, record["out_bukharin_settled"]);
         Assert.InRange(record["size_of_central_committee_stalin"], 60, 71);
         Assert.InRange(record["continuity_of_central_committee_stalin"], 0.1, 0.4);
-        Assert.False(record.Has("established_stalin"));
+        Assert.False(record.Has("established_stalin_first"));
         Assert.False(record.Has("patronage_in_central_committee_stalin"));
     }
 

@@ -9,12 +9,11 @@ public sealed class ObservableFacts
         var scenario = SmallParty.With();
         var first = new FirstTime(scenario, scenario.Outcomes[1], scenario[scenario.Cast.Contenders[0]]);
 
-        Assert.Equal(["never", "from the first month", "2000", "2001", "2002", "2003"], first.Kinds);
-        Assert.Equal("never", first.Kinds[first.KindOf([double.NaN])]);
-        Assert.Equal("from the first month", first.Kinds[first.KindOf([0])]);
-        Assert.Equal("2000", first.Kinds[first.KindOf([11])]);
-        Assert.Equal("2001", first.Kinds[first.KindOf([12])]);
-        Assert.Equal("2003", first.Kinds[first.KindOf([47])]);
+        Assert.Equal(0, first.KindOf([double.NaN]));
+        Assert.Equal(1, first.KindOf([0]));
+        Assert.Equal(2, first.KindOf([11]));
+        Assert.Equal(3, first.KindOf([12]));
+        Assert.Equal(5, first.KindOf([47]));
     }
 
     [Fact]
@@ -31,18 +30,18 @@ public sealed class ObservableFacts
     }
 
     [Theory]
-    [InlineData(double.NaN, 5, "not both")]
-    [InlineData(5, 5, "at once")]
-    [InlineData(9, 5, "the other way round")]
-    [InlineData(5, 17, "up to 12")]
-    [InlineData(5, 18, "up to 36")]
-    [InlineData(0, 40, "more")]
-    public void The_time_from_one_loss_to_the_next_is_sorted(double one, double other, string kind)
+    [InlineData(double.NaN, 5, 0)]
+    [InlineData(5, 5, 2)]
+    [InlineData(9, 5, 1)]
+    [InlineData(5, 17, 3)]
+    [InlineData(5, 18, 4)]
+    [InlineData(0, 40, 5)]
+    public void The_time_from_one_loss_to_the_next_is_sorted(double one, double other, int kind)
     {
         var scenario = SmallParty.With();
         var steps = new BetweenSteps(scenario.Calendar, scenario.Outcomes[1], scenario.Outcomes[2], scenario[scenario.Cast.Contenders[0]]);
 
-        Assert.Equal(kind, steps.Kinds[steps.KindOf([one, other])]);
+        Assert.Equal(kind, steps.KindOf([one, other]));
     }
 
     [Fact]
@@ -52,8 +51,8 @@ public sealed class ObservableFacts
         var weekly = scenario.Calendar with { Step = Step.Week };
         var steps = new BetweenSteps(weekly, scenario.Outcomes[1], scenario.Outcomes[2], scenario[scenario.Cast.Contenders[0]]);
 
-        Assert.Equal("up to 12", steps.Kinds[steps.KindOf([5, 25])]);
-        Assert.Equal("up to 36", steps.Kinds[steps.KindOf([5, 65])]);
+        Assert.Equal(3, steps.KindOf([5, 25]));
+        Assert.Equal(4, steps.KindOf([5, 65]));
     }
 
     [Fact]
@@ -81,7 +80,7 @@ public sealed class ObservableFacts
         var record = Everything(scenario);
         var scored = Observable.All(scenario, record, rows);
 
-        Assert.All(scored, o => Assert.True(Rest(o) >= 3 || o.On(record) != Commonest(o), o.Name));
+        Assert.All(scored, o => Assert.True(Rest(o) >= 3 || o.On(record) != Commonest(o), string.Join(", ", o.Columns)));
         // That he falls in the first month never happens; were it so on the record, every run would miss it, and it would count.
         var never = scored.OfType<FirstTime>().First(o => !o.In(rows).Contains(1));
         var column = never.Columns[0];
@@ -99,7 +98,9 @@ public sealed class ObservableFacts
                     )
             )
         );
-        Assert.Contains(Observable.All(scenario, once, rows.Only(Kind(never, Commonest(never)))), o => o.Name == never.Name);
+        Assert.Contains(Observable.All(scenario, once, rows.Only(Kind(never, Commonest(never)))), o =>
+            o.Columns.SequenceEqual(never.Columns)
+        );
 
         int Commonest(Observable o) => o.In(rows).GroupBy(k => k).MaxBy(g => g.Count())!.Key;
         int Rest(Observable o) => o.In(rows).Count(k => k != Commonest(o));

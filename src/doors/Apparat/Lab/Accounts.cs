@@ -1,9 +1,8 @@
 namespace Apparat;
 
 /// <summary>A historian's interpretation with the full model that it changes, ready to simulate.</summary>
-/// <param name="Model">The full model.</param>
 /// <param name="ModelFile">The file of the full model.</param>
-internal sealed record LoadedAccount(Account Account, Scenario Model, string ModelFile)
+internal sealed record LoadedAccount(Account Account, string ModelFile)
 {
     /// <summary>Its edits as people say them: those that <c>--with</c> takes.</summary>
     public ImmutableArray<string> Sentences => [.. Account.Switches.Select(s => s.Sentence)];
@@ -55,8 +54,8 @@ internal static class Accounts
     public static LoadedAccount Load(string scenario, string account)
     {
         var (read, file) = Read(scenario, account);
-        return read is { Account: { } usable, Of: { } model }
-            ? new(usable, model, file)
+        return read is { Account: { } usable }
+            ? new(usable, file)
             : throw new ScenarioException(new ReadResult(null, read.Diagnostics, read.Lines, []));
     }
 
@@ -73,7 +72,7 @@ internal static class Accounts
         foreach (var outcome in scenario.Outcomes.Where(o => o.Condition.OnRecord is { } organ && covers.Contains(organ)))
         {
             foreach (var person in people)
-                Follow(outcome, person);
+                values[ColumnName.FirstOf(outcome, scenario[person])] = FirstTurnOf(outcome, person);
         }
         view.MoveTo(scenario.Calendar.Until);
         foreach (var measure in scenario.Measures.Where(m => m.OnRecord is { } organ && covers.Contains(organ)))
@@ -84,24 +83,15 @@ internal static class Accounts
         return new(values.ToImmutable());
 
         // As the engine looks: at the end of every month.
-        void Follow(Outcome outcome, PersonId person)
+        double FirstTurnOf(Outcome outcome, PersonId person)
         {
-            var (first, settled) = (double.NaN, double.NaN);
             for (var turn = 0; turn < scenario.Calendar.Turns; turn++)
             {
                 view.MoveTo(LastDayOf(turn));
-                if (!outcome.Condition.Holds(view, person))
-                {
-                    settled = double.NaN;
-                    continue;
-                }
-                first = double.IsNaN(first) ? turn : first;
-                settled = double.IsNaN(settled) ? turn : settled;
+                if (outcome.Condition.Holds(view, person))
+                    return turn;
             }
-            var who = scenario[person];
-            values[ColumnName.Of(outcome, who)] = double.IsNaN(settled) ? 0 : 1;
-            values[ColumnName.FirstOf(outcome, who)] = first;
-            values[ColumnName.SettledOf(outcome, who)] = settled;
+            return double.NaN;
         }
 
         DateOnly LastDayOf(int turn)

@@ -2,12 +2,9 @@ namespace Apparat.Studies;
 
 /// <summary>The time between two of a contender's losses.</summary>
 internal sealed record BetweenSteps(Calendar Calendar, Outcome One, Outcome Other, Person Person)
-    : Observable(
-        $"{Person.Name}: months from {One.Name} to {Other.Name}",
-        [ColumnName.FirstOf(One, Person), ColumnName.FirstOf(Other, Person)],
-        ["not both", "the other way round", "at once", "up to 12", "up to 36", "more"]
-    )
+    : Observable([ColumnName.FirstOf(One, Person), ColumnName.FirstOf(Other, Person)])
 {
+    /// <summary>0 unless both came, 1 the other way round, 2 at once, 3 within a year, 4 within three years, and 5 later.</summary>
     public override int KindOf(ReadOnlySpan<double> values) =>
         double.IsNaN(values[0]) || double.IsNaN(values[1])
             ? 0

@@ -4,10 +4,8 @@ namespace Apparat.Studies;
 /// Summary statistic: a fact read in the same way from the record and from runs, sorted into a few categories, to tell how near a run
 /// comes to the record.
 /// </summary>
-/// <param name="Name">In the reader's words.</param>
 /// <param name="Columns">The columns of the table of runs it is read from.</param>
-/// <param name="Kinds">The kinds, in words.</param>
-internal abstract record Observable(string Name, ImmutableArray<string> Columns, ImmutableArray<string> Kinds)
+internal abstract record Observable(ImmutableArray<string> Columns)
 {
     private const double Seldom = 0.01;
 

@@ -8,14 +8,7 @@ internal sealed record Parts : Observable
 
     /// <summary>A measure of a person, or of a body by way of any person.</summary>
     public Parts(Measure measure, Person person, Rows rows)
-        : this(measure, person, CutsOf(ColumnName.Of(measure, person), rows)) { }
-
-    private Parts(Measure measure, Person person, ImmutableArray<double> cuts)
-        : base(
-            measure.IsOfNobody ? measure.Name.Replace('_', ' ') : $"{measure.Name.Replace('_', ' ')} of {person.Name}",
-            [ColumnName.Of(measure, person)],
-            KindsOf(cuts)
-        ) => _cuts = cuts;
+        : base([ColumnName.Of(measure, person)]) => _cuts = CutsOf(Columns[0], rows);
 
     public override int KindOf(ReadOnlySpan<double> values)
     {
@@ -39,7 +32,4 @@ internal sealed record Parts : Observable
                 .Where(cut => cut < all[^1]),
         ];
     }
-
-    private static ImmutableArray<string> KindsOf(ImmutableArray<double> cuts) =>
-        cuts.IsEmpty ? ["any"] : [Invariant($"at most {cuts[0]:0.##}"), .. cuts.Select(c => Invariant($"above {c:0.##}"))];
 }

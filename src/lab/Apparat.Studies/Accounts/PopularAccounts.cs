@@ -13,9 +13,6 @@ internal sealed record PopularAnswer : IAnswer
 
     public required Scenario Scenario { get; init; }
 
-    /// <summary>What the main outcome says, and of whom.</summary>
-    public required string Headline { get; init; }
-
     /// <summary>How often the full model brings it about.</summary>
     public required Estimate Model { get; init; }
 
@@ -63,7 +60,6 @@ internal sealed class PopularAccounts : IStudy<PopularAnswer>
         return new()
         {
             Scenario = _model,
-            Headline = _said.Text,
             Model = Proportion.Wilson(_said.In(whole).LongCount(v => v > 0.5), whole.Count),
             Accounts =
             [

@@ -2,12 +2,10 @@ namespace Apparat.Scenarios;
 
 /// <summary>The result of reading an account.</summary>
 /// <param name="Account">The account; null if errors leave none.</param>
-/// <param name="Of">The complete model it edits; null if there is none that can be read.</param>
 /// <param name="Diagnostics">Everything to tell about its file.</param>
 /// <param name="Lines">The lines of the file by its name, for printing places.</param>
 internal sealed record AccountResult(
     Account? Account,
-    Scenario? Of,
     ImmutableArray<Diagnostic> Diagnostics,
     IReadOnlyDictionary<string, ImmutableArray<string>> Lines
 );
@@ -51,7 +49,6 @@ internal sealed class AccountReader(Lexicon lexicon)
             );
         return new(
             diagnostics.HasErrors ? null : account,
-            model,
             [.. diagnostics.All],
             new Dictionary<string, ImmutableArray<string>>() { [name] = yaml.Lines }
         );
