@@ -28,9 +28,6 @@ internal sealed class Diagnostics
     /// <summary>Whether anything makes the file unusable.</summary>
     public bool HasErrors => _errors > 0;
 
-    /// <summary>How many there are: to see whether a step added any.</summary>
-    public int Count => _errors + _others;
-
     /// <summary>Whether it is still worth looking for what was meant.</summary>
     internal bool MayGuess => _all.Count < MostGuesses;
 

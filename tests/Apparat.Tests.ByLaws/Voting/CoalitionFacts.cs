@@ -44,17 +44,25 @@ public sealed class CoalitionFacts
         );
 
     [Fact]
-    public void Minimal_winning_coalitions_are_those_of_the_census() =>
+    public void Minimal_winning_coalitions_are_those_that_need_each_of_their_members() =>
         AnySmallGame.Sample(
             game =>
             {
                 var simple = SimpleGame.Of(game);
-                var census = CoalitionEnumeration.Of(simple, null, default);
+                IEnumerable<int[]> all = new List<int[]> { Array.Empty<int>() };
+                foreach (var players in simple.Classes)
+                    all = all.SelectMany(counts => Enumerable.Range(0, players.Count + 1).Select(n => counts.Append(n).ToArray()));
+                var minimal = all.Where(counts => simple.Wins(counts) && !WithoutOne(counts).Any(fewer => simple.Wins(fewer)));
                 return BoundaryCoalitions
                     .Of(simple)!
                     .MinimalWinning.Select(c => string.Join(',', c))
                     .ToHashSet()
-                    .SetEquals(census.Kinds.Select(c => string.Join(',', c)));
+                    .SetEquals(minimal.Select(c => string.Join(',', c)));
+
+                static IEnumerable<int[]> WithoutOne(int[] counts) =>
+                    from left in Enumerable.Range(0, counts.Length)
+                    where counts[left] > 0
+                    select counts.Select((n, c) => c == left ? n - 1 : n).ToArray();
             },
             iter: 300
         );

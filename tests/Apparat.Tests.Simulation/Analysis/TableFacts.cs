@@ -160,7 +160,6 @@ public sealed class TableFacts : IDisposable
         Assert.Equal(0, runner.Stored);
         var found = await runner.Run(plan, cancel: TestContext.Current.CancellationToken);
         Assert.Equal(3, runner.Stored);
-        Assert.Null(runner.NotKept);
         Assert.Equal(played.Fingerprints, found.Fingerprints);
     }
 

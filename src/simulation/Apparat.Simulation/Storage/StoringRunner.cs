@@ -11,9 +11,6 @@ internal sealed class StoringRunner(IEnsembleRunner inner, EnsembleStore store, 
     /// <summary>How many histories were taken from the store.</summary>
     public long Stored { get; private set; }
 
-    /// <summary>Why a table could not be kept; null if all were.</summary>
-    public string? NotKept { get; private set; }
-
     public async Task<Ensemble> Run(EnsemblePlan plan, IProgress<EnsembleProgress>? progress = null, CancellationToken cancel = default)
     {
         if (!anew && store.Find(plan) is { } known)
@@ -59,7 +56,6 @@ internal sealed class StoringRunner(IEnsembleRunner inner, EnsembleStore store, 
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {
             // A store is only there to save time: what cannot be kept is played again.
-            NotKept = e.Message;
         }
         return ensemble;
     }

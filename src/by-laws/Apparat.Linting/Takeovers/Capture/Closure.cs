@@ -7,7 +7,7 @@ namespace Apparat.Linting;
 internal sealed class Closure
 {
     private readonly CaptureGame _game;
-    private readonly (int By, int Class, int Seats, int Size, string Provision)[] _delegations;
+    private readonly (int By, int Class, int Seats, int Size)[] _delegations;
     private readonly int[] _granted;
     private readonly int[] _again;
     private readonly bool[] _given;
@@ -23,7 +23,7 @@ internal sealed class Closure
     public Closure(CaptureGame game)
     {
         _game = game;
-        _delegations = [.. game.Delegations.Select(d => (d.By, d.Class, d.Seats, Math.Max(1, game.Size(d.By)), d.Provision))];
+        _delegations = [.. game.Delegations.Select(d => (d.By, d.Class, d.Seats, Math.Max(1, game.Size(d.By))))];
         _granted = new int[game.Classes.Length];
         Made = new bool[game.Grants.Length];
         // Several ways to the same seats of one provision hand them over once.
@@ -55,7 +55,7 @@ internal sealed class Closure
     public int[] Of(ReadOnlySpan<int> bought)
     {
         var held = new int[_game.Classes.Length];
-        Of(bought, held, null);
+        Of(bought, held);
         return held;
     }
 
@@ -81,7 +81,7 @@ internal sealed class Closure
             foreach (var d in _delegations)
             {
                 var sum = held[d.Class] + buy[d.Class];
-                foreach (var (by, to, seats, size, _) in _delegations)
+                foreach (var (by, to, seats, size) in _delegations)
                 {
                     if (to == d.Class)
                         sum += (int)((long)Strength(now, by) * seats / size) - (int)((long)Strength(held, by) * seats / size);
@@ -94,7 +94,7 @@ internal sealed class Closure
         return Strength(now, bloc);
     }
 
-    internal void Of(ReadOnlySpan<int> bought, int[] held, List<(string, int, int)>? order)
+    internal void Of(ReadOnlySpan<int> bought, int[] held)
     {
         Array.Clear(Made);
         Array.Clear(_granted);
@@ -119,16 +119,16 @@ internal sealed class Closure
             {
                 var g = _now.Min;
                 _now.Remove(g);
-                grown |= Hand(g, bought, held, order);
+                grown |= Hand(g, bought, held);
             }
-            grown |= Delegate(bought, held, order);
+            grown |= Delegate(bought, held);
             foreach (var g in _next)
                 _now.Add(g);
             _next.Clear();
         }
     }
 
-    private bool Hand(int g, ReadOnlySpan<int> bought, int[] held, List<(string, int, int)>? order)
+    private bool Hand(int g, ReadOnlySpan<int> bought, int[] held)
     {
         var grant = _game.Grants[g];
         if (Made[g] || !Turns(grant))
@@ -137,7 +137,7 @@ internal sealed class Closure
         if (!_given[_again[g]])
             _granted[grant.Class] += grant.Seats;
         _given[_again[g]] = true;
-        Raise(g, bought, held, grant.Class, grant.Provision, order);
+        Raise(g, bought, held, grant.Class);
         return true;
     }
 
@@ -154,26 +154,22 @@ internal sealed class Closure
         return true;
     }
 
-    private bool Delegate(ReadOnlySpan<int> bought, int[] held, List<(string, int, int)>? order)
+    private bool Delegate(ReadOnlySpan<int> bought, int[] held)
     {
         var grown = false;
-        foreach (var (_, @class, _, _, provision) in _delegations)
+        foreach (var (_, @class, _, _) in _delegations)
         {
             var before = held[@class];
-            Raise(Made.Length, bought, held, @class, "", null);
-            if (held[@class] > before)
-            {
-                grown = true;
-                order?.Add((provision, @class, held[@class] - before));
-            }
+            Raise(Made.Length, bought, held, @class);
+            grown |= held[@class] > before;
         }
         return grown;
     }
 
-    private void Raise(int at, ReadOnlySpan<int> bought, int[] held, int @class, string provision, List<(string, int, int)>? order)
+    private void Raise(int at, ReadOnlySpan<int> bought, int[] held, int @class)
     {
         var sum = bought[@class] + _granted[@class];
-        foreach (var (by, to, seats, size, _) in _delegations)
+        foreach (var (by, to, seats, size) in _delegations)
         {
             if (to == @class)
                 sum += (int)((long)_strength[by] * seats / size);
@@ -181,7 +177,6 @@ internal sealed class Closure
         var more = Math.Min(_game.Classes[@class].Seats, sum) - held[@class];
         if (more <= 0)
             return;
-        order?.Add((provision, @class, more));
         held[@class] += more;
         Strengthen(@class, more, at);
     }

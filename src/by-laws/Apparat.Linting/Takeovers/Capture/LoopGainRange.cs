@@ -31,10 +31,7 @@ internal sealed class LoopGains
 
     /// <summary>Gains of a charter's graph.</summary>
     /// <param name="priorOf">The prior in force for a share; null for its own.</param>
-    public LoopGains(InfluenceGraph graph, Func<Parameter, Distribution>? priorOf = null)
-        : this(graph, priorOf, CancellationToken.None) { }
-
-    internal LoopGains(InfluenceGraph graph, Func<Parameter, Distribution>? priorOf, CancellationToken cancel)
+    public LoopGains(InfluenceGraph graph, Func<Parameter, Distribution>? priorOf, CancellationToken cancel)
     {
         _priors = graph
             .Organs.SelectMany(o => SharesOn(graph, o.Id))

@@ -176,7 +176,7 @@ internal static class MinimalCaptureSet
         {
             _closing += game.Classes.Length + game.Grants.Length;
             var held = new int[bought.Length];
-            _closure.Of(bought, held, null);
+            _closure.Of(bought, held);
             var key = new int[2 * bought.Length];
             for (var c = 0; c < bought.Length; c++)
             {

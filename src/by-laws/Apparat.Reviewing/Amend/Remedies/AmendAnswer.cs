@@ -28,7 +28,6 @@ internal sealed record AmendGoal(double? Below = null, int? Cost = null)
 
 /// <summary>An amendment that brings a finding where it should be.</summary>
 /// <param name="Changes">What it does, as <c>--with</c> takes it: strike, redraft, insert.</param>
-/// <param name="Amended">The scenario with it.</param>
 /// <param name="Price">What the offices can no longer do, and what they can do instead.</param>
 /// <param name="Instead">What decides in the place of what is struck: its references, a phrase each.</param>
 /// <param name="Left">Findings of the rule about the same organs that remain, within the threshold.</param>
@@ -39,7 +38,6 @@ internal sealed record AmendGoal(double? Below = null, int? Cost = null)
 /// <param name="Passage">Whether the charter lets it pass, and who can block it.</param>
 internal sealed record Remedy(
     ImmutableArray<string> Changes,
-    Scenario Amended,
     PowerDifference Price,
     ImmutableArray<string> Instead,
     ImmutableArray<Finding> Left,

@@ -206,7 +206,6 @@ internal static class RemedySearch
         var has = after.Findings.Select(f => (f.Rule, f.Message)).ToHashSet();
         return new Remedy(
             texts,
-            amended,
             price,
             [.. changes.OfType<Strike>().SelectMany(s => s.Provisions).Select(p => Replaced(charter.Context, p)).OfType<string>()],
             [.. left.Select(f => told[(f.Rule, f.Message)])],

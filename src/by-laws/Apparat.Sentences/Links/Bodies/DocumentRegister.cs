@@ -42,7 +42,6 @@ internal sealed class DocumentRegister
         (_sentences, _title, Linked, Names, _roles) = (sentences, title, linked, names, roles);
         var read = Enumerable.Range(0, sentences.Count).Where(index => MayGiveOwnRule(TokensOf(index)));
         Text = LinkReader.Read(sentences, read.Union(linked.Sentences.Select(one => one.Index)).Order(), names.Board, cancel);
-        Chair = Text.Find(names.Chair);
         foreach (
             var body in Text
                 .Bodies.Where(IsSetUp)
@@ -62,9 +61,6 @@ internal sealed class DocumentRegister
 
     /// <summary>Which bodies have the roles of the board, the members and the chair.</summary>
     public RoleNames Names { get; }
-
-    /// <summary>Null if <see cref="Text"/> does not name it.</summary>
-    public NamedBody? Chair { get; }
 
     public IEnumerable<FurtherBody> Further => _further.Values.Distinct();
 

@@ -1,9 +1,8 @@
 namespace Apparat.Studies;
 
 /// <summary>A way in which a body of a charter decides, as a game among its seats.</summary>
-/// <param name="Majority">How many must agree.</param>
 /// <param name="Clauses">The clauses under which it decides so; empty for its ordinary way, if no clause names another.</param>
-internal sealed record BodyGame(Majority Majority, ImmutableArray<ClauseId> Clauses, VotingGame Game);
+internal sealed record BodyGame(ImmutableArray<ClauseId> Clauses, VotingGame Game);
 
 /// <summary>
 /// The games that a charter's body plays: one for each different majority by which its clauses let it decide, and for others who must agree. A
@@ -37,7 +36,6 @@ internal static class BodyGames
         return
         [
             .. decisions.Select(d => new BodyGame(
-                d.Way.Majority,
                 d.Clauses,
                 ConsentingBodyFinder.Add(Game(body, d.Way.Majority, present), charter, body, d.Way.Keys, (other, by) =>
                     Game(other, by, null)

@@ -53,16 +53,15 @@ internal sealed class DeclaredNames
         return free;
     }
 
-    /// <summary>Declares what one member of an organ is called; false if the name is an organ's or another organ's member's.</summary>
-    public bool DeclareMember<TOrgan>(string name, int index)
+    /// <summary>Declares what one member of an organ is called, unless the name is an organ's or another organ's member's.</summary>
+    public void DeclareMember<TOrgan>(string name, int index)
     {
         if (Find(typeof(TOrgan), name) >= 0 || !_members.TryAdd(AsRead(name), index))
-            return false;
+            return;
         _memberOf[index] = name;
         if (Find(typeof(TOrgan), Inflection.Plural(name)) < 0)
             _members.TryAdd(AsRead(Inflection.Plural(name)), index);
         _longest[typeof(TOrgan)] = Math.Max(_longest.GetValueOrDefault(typeof(TOrgan)), Length(name));
-        return true;
     }
 
     /// <summary>What one member of an organ is called; null if the charter has no word.</summary>

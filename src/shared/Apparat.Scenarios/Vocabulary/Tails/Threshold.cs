@@ -11,16 +11,8 @@ internal sealed record Threshold(
     Ratio? Above = null
 ) : VotingTail
 {
-    /// <summary>A majority that is reached by its share.</summary>
-    public Threshold(Kind Majority, Of Base, Ratio? Least)
-        : this(Majority, Base, Least, Above: null) { }
-
     /// <summary>The share that is itself not enough; null for any other majority, and for half.</summary>
     public Ratio? Above { get; init; } = Above is { OutOf: > 0 } and not (1, 2) ? Above : null;
-
-    /// <summary>The parts of a majority that is reached by its share.</summary>
-    public void Deconstruct(out Kind Majority, out Of Base, out Ratio? Least) =>
-        (Majority, Base, Least) = (this.Majority, this.Base, this.Least);
 
     /// <summary>The majority, where it has a name: "at least two thirds" is two thirds.</summary>
     public Kind Majority { get; init; } = Named(Least) ?? Majority;

@@ -7,20 +7,12 @@ namespace Apparat.Studies;
 /// <param name="Minimal">Minimal winning coalitions by size.</param>
 /// <param name="MinimalWith">For each class, minimal winning coalitions by size with one given member of it.</param>
 /// <param name="SharedWith">For each class, coalitions in which one given member is critical, by how many are critical in it.</param>
-/// <param name="Kinds">Minimal winning coalitions as counts per class, the first few of them in order of size.</param>
-/// <param name="KindsInAll">How many kinds there are.</param>
 internal sealed record CoalitionCensus(
     SwingCounts Swings,
     ImmutableArray<BigInteger> Minimal,
     ImmutableArray<ImmutableArray<BigInteger>> MinimalWith,
-    ImmutableArray<ImmutableArray<BigInteger>> SharedWith,
-    ImmutableArray<ImmutableArray<int>> Kinds,
-    long KindsInAll
-)
-{
-    /// <summary>How many kinds of minimal winning coalitions are kept.</summary>
-    public const int MostKinds = 10_000;
-}
+    ImmutableArray<ImmutableArray<BigInteger>> SharedWith
+);
 
 /// <summary>
 /// Every vector of counts per class in the order of a reflected mixed-radix Gray code (Knuth, 7.2.1.1, algorithm H): from one to the next
@@ -48,9 +40,7 @@ internal static class CoalitionEnumeration
         private readonly T[] _minimal;
         private readonly T[][] _minimalWith;
         private readonly T[][] _sharedWith;
-        private readonly List<int[]> _kinds = [];
         private readonly bool[] _isCritical;
-        private long _kindsInAll;
         private T _ways = T.One;
         private int _size;
 
@@ -98,13 +88,9 @@ internal static class CoalitionEnumeration
                 new(Big(_winning), [.. _critical.Select(Big)]),
                 Big(_minimal),
                 [.. _minimalWith.Select(Big)],
-                [.. _sharedWith.Select(Big)],
-                [.. _kinds.OrderBy(k => k.Sum()).ThenBy(k => k, Order).Select(k => k.ToImmutableArray())],
-                _kindsInAll
+                [.. _sharedWith.Select(Big)]
             );
         }
-
-        private static Comparer<int[]> Order => Comparer<int[]>.Create((a, b) => -a.AsSpan().SequenceCompareTo(b));
 
         private void Move(int c, int by)
         {
@@ -148,12 +134,8 @@ internal static class CoalitionEnumeration
                 if (isMinimal)
                     _minimalWith[c][_size] += ways;
             }
-            if (!isMinimal)
-                return;
-            _minimal[_size] += _ways;
-            _kindsInAll++;
-            if (_kinds.Count < CoalitionCensus.MostKinds)
-                _kinds.Add([.. _taken]);
+            if (isMinimal)
+                _minimal[_size] += _ways;
         }
 
         private bool WinsWithout(int c)
