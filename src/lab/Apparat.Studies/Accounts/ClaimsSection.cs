@@ -5,11 +5,10 @@ internal static class ClaimsSection
 {
     /// <summary>The section.</summary>
     /// <param name="popular">Its popular accounts simulated as models; null if they were not.</param>
-    /// <param name="words">Puts what their model calls by short names into a report's own words; as it is unless given.</param>
-    public static Section Of(Ledger ledger, PopularAnswer? popular = null, Func<string, string>? words = null) =>
-        new("claims", "Published claims, checked against the record", [.. Blocks(ledger, popular, words)]);
+    public static Section Of(Ledger ledger, PopularAnswer? popular = null) =>
+        new("claims", "Published claims, checked against the record", [.. Blocks(ledger, popular)]);
 
-    private static IEnumerable<ReportBlock> Blocks(Ledger ledger, PopularAnswer? popular, Func<string, string>? words)
+    private static IEnumerable<ReportBlock> Blocks(Ledger ledger, PopularAnswer? popular)
     {
         yield return new Paragraph(
             $"{ClaimPhrases.Summary(ledger)} Apparat works out each verdict from dated facts. A claim is contested if sources disagree, or if it can be understood in two ways with different verdicts."
@@ -47,7 +46,7 @@ internal static class ClaimsSection
                     ),
                 ]
             );
-        foreach (var block in PopularReport.Blocks(ledger, popular, words))
+        foreach (var block in PopularReport.Blocks(ledger, popular))
             yield return block;
     }
 

@@ -20,8 +20,7 @@ internal static class PopularReport
     /// <summary>The accounts in a table, their passports, and the clashes.</summary>
     /// <param name="ledger">The ledger the accounts are of.</param>
     /// <param name="answer">The accounts simulated; null to read them as facts alone.</param>
-    /// <param name="words">Puts what the model calls by short names into a report's own words; as it is unless given.</param>
-    internal static IEnumerable<ReportBlock> Blocks(Ledger ledger, PopularAnswer? answer, Func<string, string>? words = null)
+    internal static IEnumerable<ReportBlock> Blocks(Ledger ledger, PopularAnswer? answer)
     {
         if (ledger.Accounts.IsEmpty)
             yield break;
@@ -59,7 +58,7 @@ internal static class PopularReport
             ]);
         }
         if (answer is { Accounts.IsEmpty: false })
-            yield return Passports.Rows("What exactly was compared", [.. answer.Accounts.Select(a => a.Passport)], words);
+            yield return Passports.Rows("What exactly was compared", [.. answer.Accounts.Select(a => a.Passport)]);
     }
 
     private static string Facts(JudgedAccount account) =>

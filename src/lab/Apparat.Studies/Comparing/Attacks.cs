@@ -7,9 +7,8 @@ namespace Apparat.Studies;
 internal static class Attacks
 {
     /// <summary>A section with a table a main outcome.</summary>
-    /// <param name="words">Puts provisions into a report's own words; by their numbers unless given.</param>
-    public static Section Section(IReadOnlyList<AttackTable> tables, Func<string, string>? words = null) =>
-        new("attacks", "Stress test: does the answer survive worse assumptions?", [.. Blocks(tables, words ?? (text => text))]);
+    public static Section Section(IReadOnlyList<AttackTable> tables) =>
+        new("attacks", "Stress test: does the answer survive worse assumptions?", [.. Blocks(tables)]);
 
     /// <summary>A table for machines.</summary>
     public static JsonObject ToJson(AttackTable table) =>
@@ -33,7 +32,7 @@ internal static class Attacks
             ]),
         };
 
-    private static IEnumerable<ReportBlock> Blocks(IReadOnlyList<AttackTable> tables, Func<string, string> words)
+    private static IEnumerable<ReportBlock> Blocks(IReadOnlyList<AttackTable> tables)
     {
         yield return new Paragraph(
             "Apparat finds the assumptions on which each answer depends most and sets each to its worst plausible value, in both versions. For a number that is an end of its assumed range (the 2.5% or 97.5% point). Only one assumption changes at a time, so several together could still overturn the answer."
@@ -63,7 +62,7 @@ internal static class Attacks
                 [
                     .. table.Attacks.Select(a =>
                         Cell.Row(
-                            Writing.Capital(words(a.Assumption)),
+                            Writing.Capital(a.Assumption),
                             a.AsAssumed,
                             a.Worst,
                             a.Change,

@@ -53,7 +53,7 @@ internal sealed class FactorByRival(Scenario scenario, ulong seed, int runs, int
 {
     private readonly Question _question = scenario.Question
         ?? throw new ArgumentException("The scenario has no question.", nameof(scenario));
-    private readonly FactorWorlds _worlds = new(scenario, null, scenario.Factors, 0);
+    private readonly FactorWorlds _worlds = new(scenario, scenario.Factors, 0);
     private readonly Outcome? _fall = scenario.Outcomes.FirstOrDefault(o => o.Name == scenario.Question?.Fall);
 
     private EnsemblePlan AsItWas => Plan(null);

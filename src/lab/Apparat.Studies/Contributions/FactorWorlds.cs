@@ -11,17 +11,15 @@ internal sealed class FactorWorlds
     private static readonly Purpose UnionOrder = Purpose.Of("order of the families of factors");
     private static readonly Purpose MemberOrder = Purpose.Of("order of factors in their family");
     private readonly Scenario _scenario;
-    private readonly Amendment? _base;
     private readonly int _reference;
 
-    public FactorWorlds(Scenario scenario, Amendment? window, ImmutableArray<Factor> factors, int reference)
+    public FactorWorlds(Scenario scenario, ImmutableArray<Factor> factors, int reference)
     {
         if (factors.Any(f => f.References.IsDefaultOrEmpty))
             throw new ArgumentException("A factor without a reference cannot be taken away.", nameof(factors));
         if (factors.Select(f => f.Name).Distinct().Count() != factors.Length)
             throw new ArgumentException("Two factors have one name.", nameof(factors));
         _scenario = scenario;
-        _base = window;
         _reference = reference;
         Factors = [.. factors.OrderBy(f => f.Name, StringComparer.Ordinal)];
         Unions = OwenValueWeights.CanCount(Factors) ? new([.. Factors.Select(f => (int)f.Kind)]) : null;
@@ -43,7 +41,7 @@ internal sealed class FactorWorlds
     public Amendment? World(Setting present)
     {
         var absent = Factors.Where((_, i) => (present >> i).IsEven).Select(f => ReferenceOf(f).Change);
-        return AmendmentListFlattener.Join(absent.Prepend(_base));
+        return AmendmentListFlattener.Join(absent);
     }
 
     public EnsemblePlan Plan(Setting present, ulong seed, ImmutableArray<int> numbers, Watched watched) =>

@@ -29,7 +29,6 @@ internal sealed class OwenShares : IStudy<Shares>
     /// <param name="factors">The factors; none may lack a reference.</param>
     /// <param name="runs">Runs followed through orders or settings.</param>
     /// <param name="reference">Which reference takes a factor away: 0 the first, 1 the second.</param>
-    /// <param name="window">An amendment under which all of it is asked; null for the scenario as it stands.</param>
     /// <param name="exact">True to run every setting of the factors in every run.</param>
     /// <param name="counted">
     /// The number of runs on which the outcome is counted. If it is not above <paramref name="runs"/>, the same runs are both counted and
@@ -43,14 +42,13 @@ internal sealed class OwenShares : IStudy<Shares>
         ulong seed,
         int runs,
         int reference = 0,
-        Amendment? window = null,
         bool exact = false,
         int counted = 0
     )
     {
         if (exact && factors.Length > 12)
             throw new ArgumentException("Every setting of more than 12 factors is too many.", nameof(factors));
-        _worlds = new FactorWorlds(scenario, window, factors, reference);
+        _worlds = new FactorWorlds(scenario, factors, reference);
         (_scenario, _outcome, _declared, _seed, _reference, _exact) = (scenario, outcome, factors, seed, reference, exact);
         _followed = runs;
         _counted = [.. Enumerable.Range(0, exact ? runs : Math.Max(runs, counted))];

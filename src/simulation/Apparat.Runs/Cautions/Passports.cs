@@ -9,11 +9,8 @@ internal static class Passports
     private const int Boxes = 8;
 
     /// <summary>A section with a table a comparison, or where there are many with a row a comparison.</summary>
-    /// <param name="words">Puts what the model calls by short names into a report's own words; as it is unless given.</param>
-    public static Section Section(IReadOnlyList<Passport> passports, Func<string, string>? words = null)
-    {
-        words ??= text => text;
-        return new(
+    public static Section Section(IReadOnlyList<Passport> passports) =>
+        new(
             "passports",
             "What exactly was compared",
             [
@@ -25,20 +22,17 @@ internal static class Passports
                             ),
                         ]
                     : [],
-                .. passports.Count > Boxes ? [Rows($"The {passports.Count} comparisons", passports, words)]
-                : passports.Count == 1 ? [Table(passports[0], words)]
-                : passports.Select(p => (ReportBlock)new Folded(Writing.Capital(p.Comparison), [Table(p, words)])),
+                .. passports.Count > Boxes ? [Rows($"The {passports.Count} comparisons", passports)]
+                : passports.Count == 1 ? [Table(passports[0])]
+                : passports.Select(p => (ReportBlock)new Folded(Writing.Capital(p.Comparison), [Table(p)])),
             ]
         );
-    }
 
     /// <summary>Many passports in two tables: what all have in common, and a row a comparison with what is special to it.</summary>
     /// <param name="summary">What they are of, in a line.</param>
-    /// <param name="words">Puts what the model calls by short names into a report's own words; as it is unless given.</param>
-    public static Folded Rows(string summary, IReadOnlyList<Passport> passports, Func<string, string>? words = null)
+    public static Folded Rows(string summary, IReadOnlyList<Passport> passports)
     {
-        words ??= text => text;
-        var said = passports.Select(p => SharedItems(p, words).ToList()).ToList();
+        var said = passports.Select(p => SharedItems(p).ToList()).ToList();
         var common = said.Count == 0 ? [] : said[0].Where(l => said.TrueForAll(x => x.Contains(l))).ToList();
         // What several say and not all is said once and pointed to.
         var notes = said.SelectMany(x => x.Except(common))
@@ -71,10 +65,10 @@ internal static class Passports
                         .. passports.Select(
                             (p, i) =>
                                 Cell.Row(
-                                    words(p.Comparison),
+                                    p.Comparison,
                                     i > 0 && passports[i - 1].Replacements.SequenceEqual(p.Replacements)
                                         ? "the same"
-                                        : words(string.Join("; ", p.Replacements)),
+                                        : string.Join("; ", p.Replacements),
                                     string.Join(
                                         " ",
                                         said[i]
@@ -139,16 +133,16 @@ internal static class Passports
     private const string AlsoTrue = "what else is true";
     private const string Check = "how to check it elsewhere";
 
-    private static Table Table(Passport p, Func<string, string> words) =>
+    private static Table Table(Passport p) =>
         new(
             $"Details: {p.Comparison}",
             [new("item"), new("for this comparison")],
             [
-                ["what is changed", words(p.Antecedent)],
-                ["what is asked", words(p.Consequent)],
-                [Instead, words(string.Join("; ", p.Replacements))],
+                ["what is changed", p.Antecedent],
+                ["what is asked", p.Consequent],
+                [Instead, string.Join("; ", p.Replacements)],
                 [Minimal, p.Minimal],
-                [AlsoTrue, p.AlsoTrue.IsEmpty ? "Nothing else." : words(string.Join(" ", p.AlsoTrue))],
+                [AlsoTrue, p.AlsoTrue.IsEmpty ? "Nothing else." : string.Join(" ", p.AlsoTrue)],
                 ["what the number measures (estimand)", p.Estimand],
                 ["how runs are paired", p.Coupling],
                 [Check, p.Checkable.IsEmpty ? "No measure differs clearly between the two versions." : string.Join(" ", p.Checkable)],
@@ -156,14 +150,14 @@ internal static class Passports
         );
 
     // The items that comparisons may have in common.
-    private static IEnumerable<(string Item, string Text)> SharedItems(Passport p, Func<string, string> words) =>
+    private static IEnumerable<(string Item, string Text)> SharedItems(Passport p) =>
         new[]
         {
             ("what is changed", p.IsInFirst ? "The change is made in the first version." : "The change is made in the second version."),
-            ("what is asked", words(p.Consequent)),
+            ("what is asked", p.Consequent),
             (Minimal, p.Minimal),
         }
-            .Concat(p.AlsoTrue.Select(t => (AlsoTrue, words(t))))
+            .Concat(p.AlsoTrue.Select(t => (AlsoTrue, t)))
             .Concat([("what the number measures (estimand)", p.Estimand), ("how runs are paired", p.Coupling)]);
 
     private static JsonArray Array(ImmutableArray<string> texts) => new([.. texts]);

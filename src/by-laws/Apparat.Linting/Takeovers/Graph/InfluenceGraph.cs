@@ -128,20 +128,16 @@ internal sealed class InfluenceGraph
     public static bool IsSelection(Hold hold) => hold is Hold.Fill or Hold.List or Hold.Confirm;
 
     /// <summary>
-    /// The elementary circles of selection: by filling and listing, and confirming if asked for. A hold of a body on its own head is a
-    /// circle only if the head has one on it. Ordered by first node, then by the document; ends early once <paramref name="atMost"/> are
-    /// found.
+    /// The elementary circles of selection: by filling, listing and confirming. A hold of a body on its own head is a circle only if the
+    /// head has one on it. Ordered by first node, then by the document. There can be exponentially many, so it stops at a thousand.
     /// </summary>
-    /// <param name="atMost">The most circles to return; there can be exponentially many.</param>
-    /// <param name="confirming">True if a confirmation counts as a step.</param>
-    public ImmutableArray<Circle> Circles(int atMost = 1000, bool confirming = true) =>
-        CirclesOf(Edges.Where(e => e.Hold is Hold.Fill or Hold.List || (confirming && e.Hold == Hold.Confirm)), atMost);
+    public ImmutableArray<Circle> Circles() => CirclesOf(Edges.Where(e => IsSelection(e.Hold)), atMost: 1000);
 
     /// <summary>
-    /// The holds by which seats are ordinarily filled: filling and listing by provisions that are not struck. Rules for casual vacancies
+    /// The holds by which seats are ordinarily filled: filling and listing. Rules for casual vacancies
     /// count only where no other rule fills the organ, as in <see cref="SelectionMatrix"/>; nominations beside others are no hold on the list.
     /// </summary>
-    public IEnumerable<InfluenceEdge> OrdinarySelection(IReadOnlySet<string>? struck = null)
+    public IEnumerable<InfluenceEdge> OrdinarySelection()
     {
         var casual = Provisions.Where(p => IsCasual(p.Head)).Select(p => p.Name).ToHashSet();
         var nominating = Provisions.Where(p => p.Provision is Power).Select(p => p.Name).ToHashSet();
@@ -151,7 +147,6 @@ internal sealed class InfluenceGraph
             .ToHashSet();
         return Edges.Where(e =>
             e.Hold is Hold.Fill or Hold.List
-            && struck?.Contains(e.Provision) != true
             && !(e.Hold == Hold.List && nominating.Contains(e.Provision))
             && !(casual.Contains(e.Provision) && ordinary.Contains(e.Held))
         );

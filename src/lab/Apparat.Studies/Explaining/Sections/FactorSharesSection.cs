@@ -8,7 +8,7 @@ internal static class FactorSharesSection
     public static Section Of(ExplanationWording t) => new("shares", "What each factor contributes", [.. Blocks(t)]);
 
     /// <summary>The shares as a chart; families and parts in the order of the bar.</summary>
-    public static Attribution Chart(ExplanationWording t, Shares s) =>
+    public static Attribution Chart(Shares s) =>
         new(
             [.. Families(s)],
             [
@@ -42,7 +42,7 @@ internal static class FactorSharesSection
         );
         foreach (var s in a.Shares)
         {
-            yield return Chart(t, s);
+            yield return Chart(s);
             yield return new Paragraph(
                 (s.OfOffice is { } office ? $"The powers of the office together contribute {Figures.Percent(office.Value)}. " : "")
                     + (

@@ -43,12 +43,12 @@ internal sealed class InstructionPlacer(EditedRules rules, bool renumbers)
         };
 
     /// <summary>Puts a new section where its number belongs.</summary>
-    public void InsertNumbered(ClauseCitation number, IReadOnlyList<string> text, OutlineSection? after = null)
+    public void InsertNumbered(ClauseCitation number, IReadOnlyList<string> text)
     {
         var step = number.Steps[^1];
-        if ((after ?? NeighbourOf(number)) is { } neighbour)
+        if (NeighbourOf(number) is { } neighbour)
         {
-            sections.Insert(neighbour, step.Numeral, text, after);
+            sections.Insert(neighbour, step.Numeral, text, after: null);
             return;
         }
         var outer = step.IsDotted ? [new("", ClauseNumerals.PrefixOf(step.Numeral)[..^1])] : number.Steps.SkipLast(1).ToList();

@@ -17,7 +17,7 @@ internal sealed class AnyMemberActorChecker(BindingContext context, Func<string,
         if (
             ActorOf(rule) is not { } id
             || context.Names.Organs.ElementAtOrDefault(id.Index) is not { } actor
-            || WordsFor(actor, rule, sentence) is not { } words
+            || WordsFor(actor, sentence) is not { } words
         )
             return;
         var body = actor.Name;
@@ -36,7 +36,7 @@ internal sealed class AnyMemberActorChecker(BindingContext context, Func<string,
         ?? (rule is SelectionRule { ByVirtueOf: null } ? rule.Influences.Select(i => (OrganId?)i.From).FirstOrDefault() : null);
 
     // Words name who acts if another name in their place changes who does.
-    private string? WordsFor(Organ actor, Rule rule, string sentence)
+    private string? WordsFor(Organ actor, string sentence)
     {
         var names = context.Names;
         if (actor is { Seats: 1, Count: null, Joins.IsEmpty: true } || names.Organs.FirstOrDefault(o => o.Id != actor.Id) is not { } other)

@@ -41,7 +41,7 @@ internal static class OrganBinder
         foreach (var (key, value) in Entries(context, node))
             organs.Add(One(context, new OrganId(index++), key, value, sizes));
         OrganPartBinder.Join(context, organs, node?.Entries ?? []);
-        CheckInclusion(context, organs, node);
+        CheckInclusion(context, organs);
         return (organs.ToImmutable(), sizes.ToImmutable());
     }
 
@@ -305,7 +305,7 @@ internal static class OrganBinder
     }
 
     // A joint meeting of itself, or an office of an office of itself, would never end.
-    private static void CheckInclusion(BindingContext context, ImmutableArray<Organ>.Builder organs, Node? node)
+    private static void CheckInclusion(BindingContext context, ImmutableArray<Organ>.Builder organs)
     {
         for (var i = 0; i < organs.Count; i++)
         {
