@@ -207,13 +207,5 @@ internal static class LoopFindingBuilder
     }
 
     private static string Number(int n) =>
-        n switch
-        {
-            2 => "Two",
-            3 => "Three",
-            4 => "Four",
-            5 => "Five",
-            6 => "Six",
-            _ => n.ToString(CultureInfo.InvariantCulture),
-        };
+        n is >= 2 and <= 6 ? Writing.Capital(NumberWords.Of(n)) : n.ToString(CultureInfo.InvariantCulture);
 }

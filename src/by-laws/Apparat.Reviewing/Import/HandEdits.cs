@@ -43,13 +43,7 @@ internal static class HandEdits
             )
             .ToDictionary(part => part.Item1, part => ((Node?, Node?))part.Item2);
 
-    private static ImmutableArray<Node> Means(Node? clause) =>
-        (clause?.Kind == NodeKind.Map ? clause["means"] : clause) switch
-        {
-            null or { IsEmpty: true } => [],
-            { Kind: NodeKind.List } list => list.Items,
-            var one => [one],
-        };
+    private static ImmutableArray<Node> Means(Node? clause) => Node.ItemsOf(clause?.Kind == NodeKind.Map ? clause["means"] : clause);
 
     private static bool IsOpen(Node? clause) => clause is not null && Means(clause).IsEmpty && clause["aside"] is null;
 

@@ -35,13 +35,15 @@ internal sealed class BaselineJson(string file)
     }
 
     public string Write(Baseline baseline) =>
-        new JsonObject
-        {
-            ["schema"] = Baseline.Schema,
-            ["release"] = baseline.Release?.ToString(),
-            ["accepted"] = JsonArrays.Of(baseline.Entries, WriteEntry),
-            ["documents"] = JsonArrays.Of(baseline.Documents, document => WriteDocument(document, baseline.Release)),
-        }.ToJsonString(JsonFindings.Written) + "\n";
+        JsonRenderer.Text(
+            new JsonObject
+            {
+                ["schema"] = Baseline.Schema,
+                ["release"] = baseline.Release?.ToString(),
+                ["accepted"] = JsonArrays.Of(baseline.Entries, WriteEntry),
+                ["documents"] = JsonArrays.Of(baseline.Documents, document => WriteDocument(document, baseline.Release)),
+            }
+        );
 
     private JsonNode? Parse(string text)
     {

@@ -1,6 +1,4 @@
 using System.Globalization;
-using System.Text.Encodings.Web;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 
 namespace Apparat.Reviewing;
@@ -8,13 +6,6 @@ namespace Apparat.Reviewing;
 /// <summary>Findings for scripts: one document for all charters, keys in snake_case, additions never break (schema apparat/lint/1).</summary>
 internal static class JsonFindings
 {
-    internal static readonly JsonSerializerOptions Written = new()
-    {
-        WriteIndented = true,
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        NewLine = "\n",
-    };
-
     public static string Render(
         IEnumerable<LintedCharter> charters,
         IReadOnlyCollection<UnreadCharter>? unread = null,
@@ -26,7 +17,7 @@ internal static class JsonFindings
             all["unread"] = JsonArrays.Of(unread, Unread);
         if (notChecked is { Count: > 0 })
             all["not_checked"] = JsonArrays.Of(notChecked, one => new JsonObject { ["file"] = one.File, ["reason"] = one.Reason });
-        return all.ToJsonString(Written) + "\n";
+        return JsonRenderer.Text(all);
     }
 
     private static JsonNode Unread(UnreadCharter bad) =>

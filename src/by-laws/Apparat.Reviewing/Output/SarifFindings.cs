@@ -81,12 +81,13 @@ internal static class SarifFindings
             run["invocations"] = new JsonArray(
                 new JsonObject { ["executionSuccessful"] = unread.Count == 0, ["toolExecutionNotifications"] = new JsonArray([.. notices]) }
             );
-        return new JsonObject
-            {
-                ["$schema"] = "https://json.schemastore.org/sarif-2.1.0.json",
-                ["version"] = "2.1.0",
-                ["runs"] = new JsonArray(run),
-            }.ToJsonString(JsonFindings.Written) + "\n";
+        var root = new JsonObject
+        {
+            ["$schema"] = "https://json.schemastore.org/sarif-2.1.0.json",
+            ["version"] = "2.1.0",
+            ["runs"] = new JsonArray(run),
+        };
+        return JsonRenderer.Text(root);
     }
 
     private static JsonNode Rule(LintRule rule)

@@ -46,13 +46,7 @@ internal sealed class ChapterFields
     }
 
     /// <summary>A single value stands for a list of one.</summary>
-    public ImmutableArray<Node> List(string key) =>
-        this[key] switch
-        {
-            null => [],
-            { Kind: NodeKind.List } list => list.Items,
-            var one => [one],
-        };
+    public ImmutableArray<Node> List(string key) => Node.ItemsOf(this[key]);
 
     /// <summary>Names of the author's own, each with a value.</summary>
     public ImmutableArray<(Node Key, Node Value)> Entries(string key)

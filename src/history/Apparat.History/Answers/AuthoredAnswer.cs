@@ -1,5 +1,3 @@
-using static Apparat.History.AuthoredTextReader;
-
 namespace Apparat.History;
 
 /// <summary>The answer in an author's words, from scenario.answer.yaml.</summary>
@@ -32,15 +30,15 @@ internal sealed class AuthoredAnswer
         );
         _texts.Allow(_root?["parts"], ["causes", "model", "supporters", "historians", "after", .. FormerAnswerParts.Names]);
         _texts.Allow(_root?["links"], [.. Enum.GetValues<EvidenceChainLink>().Select(RecountWording.Word)]);
-        foreach (var (place, text) in Items(_root?["opening"]).Index())
+        foreach (var (place, text) in Node.ItemsOf(_root?["opening"]).Index())
             _texts.Check(text, place == 0 ? ["says", "if"] : KeysOfAParagraph);
-        foreach (var text in Items(_root?["closing"]))
+        foreach (var text in Node.ItemsOf(_root?["closing"]))
             _texts.Check(text, KeysOfAParagraph);
         if (_root?["simulation"] is { } simulation)
             CheckSimulation(simulation);
         foreach (var (_, text) in _root?["parts"]?.Entries ?? [])
             _texts.Check(text, KeysOfAPart);
-        foreach (var text in Items(_root?["episodes"]))
+        foreach (var text in Node.ItemsOf(_root?["episodes"]))
             _texts.Check(text, KeysOfAPart);
         if (_root?["chiefs"] is { } chiefs)
             _texts.Check(chiefs, [.. KeysOfAPart, "tables"]);
@@ -48,7 +46,7 @@ internal sealed class AuthoredAnswer
             _texts.Check(limits, ["says", "if", "seems"]);
         foreach (var (_, text) in _root?["links"]?.Entries ?? [])
             _texts.Check(text, ["who", "role", "claim", "verdict", "says", "if", "seems", "needs", "also elects"]);
-        Historians = [.. Items(_root?["historians"]).Select(view => View(view, scenario)).OfType<SourcedText>()];
+        Historians = [.. Node.ItemsOf(_root?["historians"]).Select(view => View(view, scenario)).OfType<SourcedText>()];
     }
 
     /// <summary>The name of the folder with the tables of <see cref="LeaderPrecedents"/>.</summary>
@@ -64,7 +62,7 @@ internal sealed class AuthoredAnswer
         var (opening, closing) = (Read("opening"), Read("closing"));
         return opening.Count == 0 || opening.Contains(null) || closing.Contains(null) ? ([], []) : ([.. opening!], [.. closing!]);
 
-        List<AuthoredPassage?> Read(string key) => [.. Items(_root?[key]).Select(text => _texts.Filled(text, "the opening"))];
+        List<AuthoredPassage?> Read(string key) => [.. Node.ItemsOf(_root?[key]).Select(text => _texts.Filled(text, "the opening"))];
     }
 
     /// <summary>Null if there is none, or if any of it does not hold: the bars are not shown without their caveat.</summary>
@@ -75,7 +73,7 @@ internal sealed class AuthoredAnswer
             return null;
         var caveat = simulation["caveat"] is { } words ? _texts.Filled(words, What)?.Says : "";
         var (chart, table) = (Chart(simulation["bars"]), Chart(simulation["table"]));
-        var more = Items(simulation["more"]).Select(one => Chart(one["bars"], words: one)).ToList();
+        var more = Node.ItemsOf(simulation["more"]).Select(one => Chart(one["bars"], words: one)).ToList();
         if (caveat is null || chart is null || table is null || more.Contains(null))
             return null;
         var (key, general) = (simulation["key"], OutcomeKey.General);
@@ -101,7 +99,7 @@ internal sealed class AuthoredAnswer
     public IEnumerable<AuthoredPassage> Episodes() =>
         FormerAnswerParts
             .AsEpisodes(_root?["parts"])
-            .Concat(Items(_root?["episodes"]))
+            .Concat(Node.ItemsOf(_root?["episodes"]))
             .Select(text => _texts.Filled(text, "the page"))
             .OfType<AuthoredPassage>();
 
@@ -131,7 +129,7 @@ internal sealed class AuthoredAnswer
             _texts.Check(key, ["won", "seated", "lost"]);
         if (simulation["caveat"] is { } caveat)
             _texts.Check(caveat, ["says", "if"]);
-        var more = Items(simulation["more"]);
+        var more = Node.ItemsOf(simulation["more"]);
         foreach (var chart in more)
             _texts.Check(chart, ["heading", "says"], nested: ["bars"]);
         foreach (var bars in more.Select(chart => chart["bars"]).Concat([simulation["bars"], simulation["table"]]).OfType<Node>())

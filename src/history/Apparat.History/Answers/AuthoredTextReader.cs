@@ -12,11 +12,6 @@ internal sealed partial class AuthoredTextReader(Diagnostics diagnostics, Quotab
 
     public IEnumerable<string> Notices => _notices.Distinct();
 
-    public static ImmutableArray<Node> Items(Node? node) =>
-        node is null or { IsEmpty: true } ? []
-        : node.Kind == NodeKind.List ? node.Items
-        : [node];
-
     /// <summary>Null if there is no such text, or the data do not bear it out.</summary>
     public AuthoredPassage? Filled(Node? text, string what)
     {
@@ -24,9 +19,9 @@ internal sealed partial class AuthoredTextReader(Diagnostics diagnostics, Quotab
             return null;
         try
         {
-            foreach (var condition in Items(text!["if"]))
+            foreach (var condition in Node.ItemsOf(text!["if"]))
                 findings.Require((at = condition).Text, mayBeUnchecked: false);
-            foreach (var condition in Items(text["seems"]))
+            foreach (var condition in Node.ItemsOf(text["seems"]))
                 findings.Require((at = condition).Text, mayBeUnchecked: true);
             return new(Fill(text["heading"]), Fill(text["says"]), Fill(text["source"]))
             {
@@ -81,7 +76,7 @@ internal sealed partial class AuthoredTextReader(Diagnostics diagnostics, Quotab
         {
             if (key.Text is "if" or "seems")
             {
-                foreach (var wrong in Items(value).Where(condition => !Condition().IsMatch(condition.Text)))
+                foreach (var wrong in Node.ItemsOf(value).Where(condition => !Condition().IsMatch(condition.Text)))
                     diagnostics.Error(
                         "APP881",
                         wrong.Span,

@@ -17,7 +17,7 @@ internal sealed class CitedRows
     public void AddTables(Node? names, string path, RecountFileLoader folder, Scenario scenario)
     {
         var (open, citing) = (InputFile.Beside(path), new FactCitationWording(scenario, inFull: true));
-        foreach (var name in AuthoredTextReader.Items(names))
+        foreach (var name in Node.ItemsOf(names))
         {
             if (open(name.Text) is not { } bytes)
             {
@@ -36,7 +36,7 @@ internal sealed class CitedRows
     /// <summary>Null if a row is missing. The text that rests on it is then withdrawn.</summary>
     public ImmutableArray<SourcedText>? Find(Node? cited, string what)
     {
-        var ids = AuthoredTextReader.Items(cited);
+        var ids = Node.ItemsOf(cited);
         if (ids.FirstOrDefault(id => !_rows.ContainsKey(id.Text)) is not { } missing)
             return [.. ids.Select(id => _rows[id.Text]())];
         var hint = Nearest.To(missing.Text, _rows.Keys) is { } near ? $" (did you mean \"{near}\"?)" : "";

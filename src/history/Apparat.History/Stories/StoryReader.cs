@@ -12,7 +12,7 @@ internal sealed class StoryReader(OfficeHolderVotes contest, AuthoredTextReader 
     {
         if (story is not null)
             texts.Check(story, ["says", "sides", "if", "seems"], nested: ["record", "people", "steps"]);
-        var entries = AuthoredTextReader.Items(story?["steps"]);
+        var entries = Node.ItemsOf(story?["steps"]);
         if (entries.Length > CaseStory.MostSteps)
             texts.Refuse(entries[CaseStory.MostSteps], $"A story has at most {CaseStory.MostSteps} steps.", "Join two of them.");
         // The words of one step may quote the figures of any other, so all are counted first.
@@ -150,9 +150,9 @@ internal sealed class StoryReader(OfficeHolderVotes contest, AuthoredTextReader 
         StoryPerson Person(Node? own, Node? inGame)
         {
             texts.Allow(own, "role", "look");
-            foreach (var unknown in AuthoredTextReader.Items(own?["look"]).ExceptBy(Portraits.Looks, look => look.Text))
+            foreach (var unknown in Node.ItemsOf(own?["look"]).ExceptBy(Portraits.Looks, look => look.Text))
                 texts.Refuse(unknown, "Apparat cannot draw this.", $"Write any of these: {string.Join(", ", Portraits.Looks)}.");
-            return new(own?["role"]?.Text ?? "", [.. AuthoredTextReader.Items(own?["look"] ?? inGame?["look"]).Select(item => item.Text)]);
+            return new(own?["role"]?.Text ?? "", [.. Node.ItemsOf(own?["look"] ?? inGame?["look"]).Select(item => item.Text)]);
         }
     }
 }

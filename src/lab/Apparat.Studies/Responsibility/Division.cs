@@ -45,10 +45,7 @@ internal sealed record Division(int Needed, ImmutableArray<int> Weights, Immutab
                 fewest[total] = Math.Min(saysNo, saysYes);
             }
         }
-        var least = fewest.AsSpan(low, high - low + 1);
-        var best = int.MaxValue;
-        foreach (var changes in least)
-            best = Math.Min(best, changes);
+        var best = fewest[low..(high + 1)].Min();
         return best == int.MaxValue ? null : best;
 
         static int Plus(int a, int b) => a == int.MaxValue ? a : a + b;
@@ -89,9 +86,7 @@ internal sealed record Division(int Needed, ImmutableArray<int> Weights, Immutab
                     fewest[total] = Math.Min(fewest[total], members + 1);
             }
         }
-        var least = int.MaxValue;
-        for (var total = Math.Max(0, margin - own + 1); total <= margin; total++)
-            least = Math.Min(least, fewest[total]);
+        var least = fewest[Math.Max(0, margin - own + 1)..].Min();
         return least == int.MaxValue ? null : least + 1;
     }
 }

@@ -156,11 +156,19 @@ internal static class SubstitutionReport
         );
 
     private static Table Split(OfficeOrManMatrix m) =>
-        new(
+        Split(
+            m,
             $"Each number in the first table is the average plus these effects (percentage points, {Figures.Count(m.Runs)} runs per version)",
+            "average"
+        );
+
+    /// <param name="average">What the row of the average is called.</param>
+    internal static Table Split(OfficeOrManMatrix m, string title, string average) =>
+        new(
+            title,
             [new(""), new("effect", true), .. OfficeOrManSection.Columns.Select(c => new TableColumn($"interaction: {c}", IsNumber: true))],
             [
-                [new("average"), m.Mean, "", "", ""],
+                [new(average), m.Mean, "", "", ""],
                 .. m.OfficeEffects.Select((e, i) => Cell.Row($"office: {OfficeOrManSection.Columns[i]}", e, "", "", "")),
                 .. m.Rows.Select(r => Cell.Row($"person: {r.Contender}", r.Person, r.Fit[0], r.Fit[1], r.Fit[2])),
             ]

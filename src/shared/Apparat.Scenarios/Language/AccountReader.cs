@@ -89,8 +89,8 @@ internal sealed class AccountReader(Lexicon lexicon)
             id,
             title,
             Text(root["about"], "What it says", diagnostics),
-            [.. List(root["held by"]).Select(n => Text(n, "A historian", diagnostics))],
-            new Citation([.. List(root["sources"]).Select(n => Source(n, model, diagnostics))]),
+            [.. Node.ItemsOf(root["held by"]).Select(n => Text(n, "A historian", diagnostics))],
+            new Citation([.. Node.ItemsOf(root["sources"]).Select(n => Source(n, model, diagnostics))]),
             [.. Switches(switches, model, diagnostics)]
         );
     }
@@ -98,7 +98,7 @@ internal sealed class AccountReader(Lexicon lexicon)
     private IEnumerable<AccountSwitch> Switches(Node? node, Scenario model, Diagnostics diagnostics)
     {
         var reader = new AmendmentReader(model, lexicon, diagnostics);
-        var items = List(node).ToList();
+        var items = Node.ItemsOf(node).ToList();
         if (items.Count > MostSwitches)
             diagnostics.Error("APP324", items[MostSwitches].Span, $"An interpretation can have at most {MostSwitches} switches.");
         foreach (var item in items.Take(MostSwitches))
@@ -148,12 +148,6 @@ internal sealed class AccountReader(Lexicon lexicon)
         diagnostics.Error("APP327", node.Span, $"{what} must be a line of text.");
         return "";
     }
-
-    // One thing alone needs no brackets.
-    private static IEnumerable<Node> List(Node? node) =>
-        node is null or { IsEmpty: true } ? []
-        : node.Kind == NodeKind.List ? node.Items
-        : [node];
 
     private static void Know(Node map, string what, string[] keys, Diagnostics diagnostics)
     {

@@ -30,13 +30,12 @@ internal sealed class LintSettingsReader(IReadOnlyCollection<string> rules, Func
                 .Where(r => r.Rule is not null)
                 .DistinctBy(r => r.Rule)
                 .ToImmutableDictionary(r => r.Rule!, r => r.IsOn),
-            [.. context.List(yaml.Root?["accepted"]).Select(n => Entry(n, context)).OfType<AcceptedFindings>()]
+            [.. Node.ItemsOf(yaml.Root?["accepted"]).Select(n => Entry(n, context)).OfType<AcceptedFindings>()]
         )
         {
             Skipped =
             [
-                .. context
-                    .List(yaml.Root?["skip"])
+                .. Node.ItemsOf(yaml.Root?["skip"])
                     .Select(n => context.Text(n, "A file or folder to skip"))
                     .OfType<string>()
                     .Where(place => place.Length > 0),

@@ -173,7 +173,7 @@ internal sealed class ScenarioReader(Lexicon lexicon)
             Calendar = new Calendar(from.Value, until.Value) { Step = step },
             Charter = Composition.SpellOut(new Charter(organs, clauses)),
             Law = law,
-            Unread = [.. context.List(root["unread"]).Select(n => n.Text)],
+            Unread = [.. Node.ItemsOf(root["unread"]).Select(n => n.Text)],
             Checks = ReadingChecksBinder.Bind(context, root["checks"]),
             Cast = cast,
             Issues = issues,
@@ -193,7 +193,7 @@ internal sealed class ScenarioReader(Lexicon lexicon)
             Question = question,
             Record = record,
             Sources = [.. context.Sources.Values.OrderBy(s => s.Key, StringComparer.Ordinal)],
-            Notes = [.. context.List(root["notes"]).Select(n => n.Text)],
+            Notes = [.. Node.ItemsOf(root["notes"]).Select(n => n.Text)],
         };
         DiscussionChecks.Run(context, scenario, root["behaviour"]?.Span ?? root.Span);
         scenario = scenario with { Settings = Priors(context, root["priors"], shipped?["priors"], scenario) };
@@ -223,11 +223,7 @@ internal sealed class ScenarioReader(Lexicon lexicon)
                 context.Diagnostics.Error("APP505", node.Span, $"There is no bibliography \"{name}\" in the scenario's folder.");
             return;
         }
-        if (TextFile.Read(name, bytes, context.Diagnostics) is not { } text)
-            return;
-        context.Lines[name] = [.. text.Split('\n')];
-        foreach (var source in BibTexReader.Read(name, text, context.Diagnostics))
-            context.Sources.Add(source.Key, source);
+        context.AddSources(name, bytes);
     }
 
     private static (string?, string?) EndsOf(BindingContext context, Node issue) =>

@@ -1,5 +1,3 @@
-using System.Text.Encodings.Web;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 
 namespace Apparat.Scenarios;
@@ -7,13 +5,6 @@ namespace Apparat.Scenarios;
 /// <summary>The JSON Schema of scenario files (draft 7), for editors that complete and check YAML; written from the shapes the reader reads by.</summary>
 internal static class ScenarioSchema
 {
-    private static readonly JsonSerializerOptions Indented = new()
-    {
-        WriteIndented = true,
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        NewLine = "\n",
-    };
-
     /// <summary>The schema as text. Clause numbers and other keys are text: 3.1 and 3.10 differ.</summary>
     public static string Text(Lexicon lexicon)
     {
@@ -25,7 +16,7 @@ internal static class ScenarioSchema
         root["definitions"] = definitions;
         root.Insert(0, "$schema", "http://json-schema.org/draft-07/schema#");
         root.Insert(1, "title", "Scenario of Apparat");
-        return root.ToJsonString(Indented) + "\n";
+        return JsonRenderer.Text(root);
     }
 
     // What stands in several places is written once and referred to.

@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
@@ -20,12 +19,6 @@ internal sealed class ResultFolder : IAsyncDisposable
     private const string FinishedEnding = ".whole";
     private const string LockEnding = ".lock";
 
-    private static readonly JsonSerializerOptions Written = new()
-    {
-        WriteIndented = true,
-        NewLine = "\n",
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
     private static readonly string[] Tables = [ResultColumns.Runs, ResultColumns.People, ResultColumns.Turns, ResultColumns.Acts];
     private readonly Lock _moving = new();
     private readonly string _folder;
@@ -151,7 +144,7 @@ internal sealed class ResultFolder : IAsyncDisposable
     }
 
     public void WriteJson(string name, JsonObject json) =>
-        File.WriteAllText(Path.Combine(Staging, name), json.ToJsonString(Written) + "\n", new UTF8Encoding(false));
+        File.WriteAllText(Path.Combine(Staging, name), JsonRenderer.Text(json), new UTF8Encoding(false));
 
     /// <summary>Moves the finished folder to its place.</summary>
     /// <param name="isComplete">False if the work was cancelled: earlier results then keep their place.</param>

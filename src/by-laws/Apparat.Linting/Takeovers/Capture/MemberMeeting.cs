@@ -64,7 +64,7 @@ internal sealed record MemberMeeting(int Members, int Present, Majority Majority
                 && Votes(n, Members - Present) is var votes
                 && votes >= Needed(votes + Present, Members + n);
             // A majority of unanimity is never reached against somebody.
-            return Fewest(1 << 29, Carry);
+            return Bisection.Fewest(1 << 29, Carry);
         }
     }
 
@@ -83,7 +83,10 @@ internal sealed record MemberMeeting(int Members, int Present, Majority Majority
 
     /// <summary>Proxies that a given number of people need between them to carry a vote; 0 if they need none.</summary>
     public int ProxiesFor(int people) =>
-        Math.Max(0, (Fewest(Members, votes => votes >= Needed(votes + Against(Present, people, Held), Members)) ?? Members) - people);
+        Math.Max(
+            0,
+            (Bisection.Fewest(Members, votes => votes >= Needed(votes + Against(Present, people, Held), Members)) ?? Members) - people
+        );
 
     /// <summary>The same meeting when it decides under a rule, which may ask for a higher quorum.</summary>
     public MemberMeeting Under(Rule? rule) =>
@@ -165,25 +168,11 @@ internal sealed record MemberMeeting(int Members, int Present, Majority Majority
 
     // The fewest of those whose votes are not held; the held ones are against.
     private int? Least(int room, int held) =>
-        Fewest(Members - held, n =>
+        Bisection.Fewest(Members - held, n =>
             Votes(n, Members - held - Math.Max(room - held, n)) is var votes && votes >= Needed(votes + Against(room, n, held), Members)
         );
 
     private static int Against(int room, int people, int held) => held + Math.Max(0, room - held - people);
-
-    // What some carry, more of them carry too, so the interval is halved: an electorate may be of hundreds of millions.
-    private static int? Fewest(int most, Func<int, bool> carry)
-    {
-        if (most < 1 || !carry(most))
-            return null;
-        var (low, high) = (0, most);
-        while (high - low > 1)
-        {
-            var middle = low + ((high - low) / 2);
-            (low, high) = carry(middle) ? (low, middle) : (middle, high);
-        }
-        return high;
-    }
 
     private int Votes(int people, int absent) => people + (int)Math.Min((long)people * Proxies, Math.Max(0, absent));
 

@@ -55,15 +55,7 @@ internal static class OfficeOrManSection
                 new Paragraph(
                     "Each number in the table is the average, plus the effect of the column, plus the effect of the row, plus the interaction. The interaction is the extra effect of this person in this office."
                 ),
-                new Table(
-                    "Effects (percentage points)",
-                    [new(""), new("effect", true), .. Columns.Select(c => new TableColumn($"interaction: {c}", IsNumber: true))],
-                    [
-                        [new("average of the table"), m.Mean, "", "", ""],
-                        .. m.OfficeEffects.Select((e, i) => Cell.Row($"office: {Columns[i]}", e, "", "", "")),
-                        .. m.Rows.Select(r => Cell.Row($"person: {r.Contender}", r.Person, r.Fit[0], r.Fit[1], r.Fit[2])),
-                    ]
-                ),
+                SubstitutionReport.Split(m, "Effects (percentage points)", "average of the table"),
             ]
         );
         if (beside is { Elsewhere.IsEmpty: false })

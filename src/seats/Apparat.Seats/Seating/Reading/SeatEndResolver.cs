@@ -70,13 +70,8 @@ internal sealed class SeatEndResolver
     public bool MayHaveEnded(AppointmentRow row) =>
         row.Until is { } end && end != ExportDay && end.IsOpenOn(_options.Today) && _starts.ContainsKey(new(row.Body, end.First));
 
-    private static Dictionary<BodyDate, int> Tally(List<AppointmentRow> rows, Func<AppointmentRow, BodyDate> dateOf)
-    {
-        var counts = new Dictionary<BodyDate, int>(rows.Count);
-        foreach (var date in rows.Select(dateOf))
-            counts[date] = counts.GetValueOrDefault(date) + 1;
-        return counts;
-    }
+    private static Dictionary<BodyDate, int> Tally(List<AppointmentRow> rows, Func<AppointmentRow, BodyDate> dateOf) =>
+        rows.CountBy(dateOf).ToDictionary();
 
     private static SeatEnding EndingOf(ListedDate? gone, ListedDate? senior, ListedDate? agedOut) =>
         gone is null ? SeatEnding.Left

@@ -33,8 +33,11 @@ public static class JsonRenderer
             ]),
             ["colophon"] = JsonArrays.Of(report.Colophon),
         };
-        return root.ToJsonString(Written) + "\n";
+        return Text(root);
     }
+
+    /// <summary>JSON as a file holds it: indented, with letters of any alphabet as they are, and a line end after it.</summary>
+    internal static string Text(JsonNode json) => json.ToJsonString(Written) + "\n";
 
     /// <summary>An estimate as an object; null where it is not defined.</summary>
     internal static JsonNode? Of(Estimate value) =>

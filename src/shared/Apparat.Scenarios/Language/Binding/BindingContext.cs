@@ -97,12 +97,6 @@ internal sealed partial class BindingContext(Lexicon lexicon, Diagnostics diagno
         return null;
     }
 
-    /// <summary>The items of a list; a single value is a list of one.</summary>
-    public ImmutableArray<Node> List(Node? node) =>
-        node is null || node.IsEmpty ? []
-        : node.Kind == NodeKind.List ? node.Items
-        : [node];
-
     /// <summary>The entries of a map; a diagnostic if the node is something else.</summary>
     public ImmutableArray<(Node Key, Node Value)> Entries(Node? node, string what)
     {
@@ -274,6 +268,16 @@ internal sealed partial class BindingContext(Lexicon lexicon, Diagnostics diagno
         return new Parameter(name, prior.Prior, unit, meaning, source.Keys is [var first, ..] ? first : "declared");
     }
 
+    /// <summary>Reads a bibliography. A key that is known already keeps its source.</summary>
+    public void AddSources(string file, byte[] bytes)
+    {
+        if (TextFile.Read(file, bytes, Diagnostics) is not { } text)
+            return;
+        Lines[file] = [.. text.Split('\n')];
+        foreach (var source in BibTexReader.Read(file, text, Diagnostics))
+            Sources.TryAdd(source.Key, source);
+    }
+
     public OrganId? Organ(Node? node, string what)
     {
         if (Text(node, what) is not { } text)
@@ -365,7 +369,7 @@ internal sealed partial class BindingContext(Lexicon lexicon, Diagnostics diagno
     public Citation Cite(Node node, Citation inline)
     {
         var keys = inline.Keys;
-        foreach (var source in List(node["source"]))
+        foreach (var source in Node.ItemsOf(node["source"]))
             keys = keys.AddRange(Keys(source, source.Text, 0));
         var basis = Text(node["basis"], "The basis") is { } said ? PlainText.Keyword(said) : null;
         if (basis is not (null or "record" or "interpretation"))

@@ -126,7 +126,7 @@ internal static class BranchBinder
         return new(name.Text, Key.Of(name.Text), members.Prior.Mean, [.. usual.ExceptBy(leaders, l => l.Head), .. own], source)
         {
             OwnLeanings = leaders,
-            NextBosses = [.. context.List(branch["next bosses"]).Select(boss => context.Person(boss, "A next boss")).OfType<PersonId>()],
+            NextBosses = [.. Node.ItemsOf(branch["next bosses"]).Select(boss => context.Person(boss, "A next boss")).OfType<PersonId>()],
         };
     }
 

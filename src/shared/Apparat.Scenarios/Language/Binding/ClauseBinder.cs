@@ -39,7 +39,7 @@ internal static class ClauseBinder
         var (declared, noRule) = (new List<string>(), (string?)null);
         var (leftOut, mustMeet) = (new List<string>(), new List<OrganId>());
         var citation = Citation.None;
-        var sentences = context.AtMost(context.List(map is null ? value : map["means"]), MostSentences, $"sentences in clause {id}", s =>
+        var sentences = context.AtMost(Node.ItemsOf(map is null ? value : map["means"]), MostSentences, $"sentences in clause {id}", s =>
             s.Span
         );
         var says = context.Text(map?["says"], "The document's words");
@@ -128,9 +128,9 @@ internal static class ClauseBinder
             Heading = context.Text(map["heading"], "The heading") ?? "",
             IsRecognised = context.Flag(map["recognised"], "\"recognised\""),
             LeadIn = context.Text(map["lead-in"], "The clause that opens the list"),
-            LeftOut = [.. context.List(map["left out"]).Select(n => n.Text)],
+            LeftOut = [.. Node.ItemsOf(map["left out"]).Select(n => n.Text)],
             AddsTo = context.Text(map["adds to"], "The clause that it adds to"),
-            Describes = [.. context.List(map["describes"]).Select(n => n.Text)],
+            Describes = [.. Node.ItemsOf(map["describes"]).Select(n => n.Text)],
         };
 
     // A clause may repeat what an organ declares, and must not contradict it.

@@ -16,7 +16,7 @@ internal static class EventBinder
         {
             if (context.Date(key, "The day of an event") is not { } day)
                 continue;
-            foreach (var item in value.Kind == NodeKind.Map ? [value] : context.List(value))
+            foreach (var item in value.Kind == NodeKind.Map ? [value] : Node.ItemsOf(value))
                 One(context, grammar, day, item, events);
         }
         foreach (var (organ, day, seats, place) in sizes)
@@ -167,7 +167,7 @@ internal static class EventBinder
             .Select(h => (h.Person!.Value, h.Damage!));
         ImmutableArray<OrganId> audiences =
         [
-            .. context.List(value["audiences"]).Select(n => context.Organ(n, "An audience")).OfType<OrganId>(),
+            .. Node.ItemsOf(value["audiences"]).Select(n => context.Organ(n, "An audience")).OfType<OrganId>(),
         ];
         if (audiences.IsEmpty)
             context.Diagnostics.Error(

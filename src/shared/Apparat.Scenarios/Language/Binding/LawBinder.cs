@@ -74,7 +74,7 @@ internal static class LawBinder
             return ([], null);
         var here = Names(context, roles, law, [.. context.Organs]);
         var sections = LawSection.AllOf(context, law, Playing(context, law, here, "Members") is { } members ? SizeOf(members) : 0);
-        var binding = context.List(law["binding"]).Select(b => b.Text).ToHashSet();
+        var binding = Node.ItemsOf(law["binding"]).Select(b => b.Text).ToHashSet();
         var about = new GoverningLaw(
             law["law"]!.Text,
             context.Text(law["text of"], "The date of a law") ?? "",
@@ -137,7 +137,7 @@ internal static class LawBinder
             foreach (var source in context.Sources)
                 apart.Sources[source.Key] = source.Value;
             var clause = ClauseBinder.One(apart, grammar, id, key, value);
-            var sentences = context.List(value["means"] ?? value).Select(s => (s["means"] ?? s).Text);
+            var sentences = Node.ItemsOf(value["means"] ?? value).Select(s => (s["means"] ?? s).Text);
             if (apart.Diagnostics.HasErrors || sentences.Any(s => lacking.FirstOrgan(s) is not null))
             {
                 var read = new BindingContext(context.Lexicon, context.Diagnostics, context.Open) { From = context.From };
@@ -216,10 +216,6 @@ internal static class LawBinder
             );
             return;
         }
-        if (TextFile.Read(name, bytes, context.Diagnostics) is not { } text)
-            return;
-        context.Lines[name] = [.. text.Split('\n')];
-        foreach (var source in BibTexReader.Read(name, text, context.Diagnostics))
-            context.Sources.TryAdd(source.Key, source);
+        context.AddSources(name, bytes);
     }
 }

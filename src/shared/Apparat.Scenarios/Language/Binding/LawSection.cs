@@ -25,7 +25,7 @@ internal sealed record LawSection(ClauseId Id, Node Number, Node Text, bool IsBy
             )
                 exceptions.Add((number.Text, terms["to"]!.Text, below));
         }
-        foreach (var number in context.List(law["binding"]))
+        foreach (var number in Node.ItemsOf(law["binding"]))
             Exists(number);
         return
         [

@@ -39,7 +39,7 @@ internal static class MechanismCardBinder
                     Link = context.Text(value["link"], "The link to the question") ?? "",
                     Evidence = Facts(context, value["evidence"], tables),
                     Counter = Facts(context, value["counter"], tables),
-                    Claims = [.. context.List(value["claims"]).Select(n => context.Text(n, "A claim")).OfType<string>()],
+                    Claims = [.. Node.ItemsOf(value["claims"]).Select(n => context.Text(n, "A claim")).OfType<string>()],
                 }
             );
         }
@@ -52,7 +52,7 @@ internal static class MechanismCardBinder
         foreach (var (key, value) in context.Entries(node, "stages"))
         {
             var people = ImmutableArray.CreateBuilder<PersonId>();
-            foreach (var item in context.List(value))
+            foreach (var item in Node.ItemsOf(value))
             {
                 if (context.Person(item, "A rival") is not { } person)
                     continue;
@@ -88,7 +88,7 @@ internal static class MechanismCardBinder
         };
 
         ImmutableArray<string> Texts(string key, string what) =>
-            [.. context.List(node[key]).Select(n => context.Text(n, what)).OfType<string>()];
+            [.. Node.ItemsOf(node[key]).Select(n => context.Text(n, what)).OfType<string>()];
     }
 
     private static IEnumerable<Amendment> Changes(
@@ -98,7 +98,7 @@ internal static class MechanismCardBinder
         AmendmentReader amendments
     )
     {
-        foreach (var item in context.List(card["factors"]))
+        foreach (var item in Node.ItemsOf(card["factors"]))
         {
             if (factors.FirstOrDefault(f => f.Name == item.Text) is { } factor)
                 yield return factor.References[0].Change;
@@ -107,7 +107,7 @@ internal static class MechanismCardBinder
         }
         if (card["strike"] is { } strike)
         {
-            var names = string.Join(", ", context.List(strike).Select(n => n.Text));
+            var names = string.Join(", ", Node.ItemsOf(strike).Select(n => n.Text));
             if (amendments.Read($"strike {names}", strike) is { } change)
                 yield return change;
         }
@@ -118,7 +118,7 @@ internal static class MechanismCardBinder
     private static ImmutableArray<CardFact> Facts(BindingContext context, Node? node, Dictionary<string, CsvTable?> tables)
     {
         var facts = ImmutableArray.CreateBuilder<CardFact>();
-        foreach (var item in context.List(node))
+        foreach (var item in Node.ItemsOf(node))
         {
             if (item["row"] is null && item["source"] is not null)
             {
@@ -169,7 +169,7 @@ internal static class MechanismCardBinder
     /// <summary>The cells of the one row that has all the cells named, by heading; null, with a diagnostic, if no row or several have.</summary>
     private static Func<string, string?>? Row(BindingContext context, Node item, Dictionary<string, CsvTable?> tables)
     {
-        if (item.Kind != NodeKind.Map || item["row"] is not { IsEmpty: false } place || context.List(place) is not [_, ..] named)
+        if (item.Kind != NodeKind.Map || item["row"] is not { IsEmpty: false } place || Node.ItemsOf(place) is not [_, ..] named)
         {
             context.Diagnostics.Error(
                 "APP317",

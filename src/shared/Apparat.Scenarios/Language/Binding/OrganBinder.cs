@@ -98,10 +98,10 @@ internal static class OrganBinder
             IsCapped = value["most"] is not null || range is not null,
             PartOf = context.Organ(value["part of"], "The body that these seats are part of"),
             Member = Member(context, id, value),
-            AlsoCalled = [.. context.List(value["also called"]).Select(n => n.Text)],
-            Assumed = [.. context.List(value["assumed"]).Select(n => n.Text)],
+            AlsoCalled = [.. Node.ItemsOf(value["also called"]).Select(n => n.Text)],
+            Assumed = [.. Node.ItemsOf(value["assumed"]).Select(n => n.Text)],
             OfficeOf = context.Organ(value["office of"], "The body an office heads"),
-            Joins = [.. context.List(value["of"]).Select(n => context.Organ(n, "A body in a joint meeting")).OfType<OrganId>()],
+            Joins = [.. Node.ItemsOf(value["of"]).Select(n => context.Organ(n, "A body in a joint meeting")).OfType<OrganId>()],
             Meets = Meetings(context, value["meets"]),
             Term = TermOf(context, value["term"]),
             ServesAtPleasure = value["term"] is { Kind: NodeKind.Text, Text: AtPleasure },
@@ -138,7 +138,7 @@ internal static class OrganBinder
                 1
             ),
             Split = SplitBy(context, value["split"]),
-            Pool = [.. context.List(value["pool"]).Select(n => context.Organ(n, "A body of the pool")).OfType<OrganId>()],
+            Pool = [.. Node.ItemsOf(value["pool"]).Select(n => context.Organ(n, "A body of the pool")).OfType<OrganId>()],
             Closed = context.Flag(value["closed"], "\"closed\""),
             Source = source,
         };
@@ -245,7 +245,7 @@ internal static class OrganBinder
             context.Know(node, "\"meets\"", ScenarioShapes.Meets);
             var rhythm = Meetings(context, node["statute"]);
             return new(
-                [.. context.List(node["dates"]).Select(n => context.Date(n, "A meeting")).OfType<DateOnly>().Order()],
+                [.. Node.ItemsOf(node["dates"]).Select(n => context.Date(n, "A meeting")).OfType<DateOnly>().Order()],
                 node["statute"] is null ? 0 : rhythm.EveryMonths,
                 node["statute"] is null ? 0 : rhythm.EveryDays
             );

@@ -70,7 +70,7 @@ internal static class PeopleBinder
             all.Add(
                 new(
                     new AttributeId(key.Text),
-                    [.. context.List(value).Select(v => context.Text(v, $"A value of {key.Text}")).OfType<string>()]
+                    [.. Node.ItemsOf(value).Select(v => context.Text(v, $"A value of {key.Text}")).OfType<string>()]
                 )
             );
         }
@@ -248,7 +248,7 @@ internal static class PeopleBinder
             Span = key.Span,
             Born = context.Date(map?["born"], "A day of birth"),
             Joined = context.Date(map?["joined"], "A day of joining"),
-            Holds = [.. context.List(map?["holds"]).Select(n => context.Organ(n, "What this person holds")).OfType<OrganId>()],
+            Holds = [.. Node.ItemsOf(map?["holds"]).Select(n => context.Organ(n, "What this person holds")).OfType<OrganId>()],
             Branch = context.Whole(map?["branch"], "A branch", 0),
             LeadsBranch = context.Text(map?[LeadsBranch], "The name of a branch"),
             Attributes = context
@@ -322,13 +322,13 @@ internal static class PeopleBinder
             context.Keep("who counts as a faction leader", node.Span, context.Cite(node, Citation.None));
             node = node["people"];
         }
-        var named = context.AtMost(context.List(node), MostHeads, "people in this list of faction leaders", n => n.Span);
+        var named = context.AtMost(Node.ItemsOf(node), MostHeads, "people in this list of faction leaders", n => n.Span);
         return [.. named.Select(n => context.Person(n, "A contender")).OfType<PersonId>().Distinct()];
     }
 
     private static IEnumerable<Tie> Ties(BindingContext context, Node? node)
     {
-        foreach (var tie in context.AtMost(context.List(node), MostTies, "loyalties", t => t.Span))
+        foreach (var tie in context.AtMost(Node.ItemsOf(node), MostTies, "loyalties", t => t.Span))
         {
             context.Know(tie, "A loyalty", ScenarioShapes.Tie);
             if (

@@ -30,8 +30,7 @@ internal static partial class QuestionBinder
 
         ImmutableArray<Word> Read(Node? list) =>
             [
-                .. context
-                    .List(list)
+                .. Node.ItemsOf(list)
                     .Select(n => (n, context.Text(n, "A sentence about behaviour")))
                     .Where(x => x.Item2 is not null)
                     .Select(x => QuestionBinder.Read(context, grammar, x.n, x.Item2!).Word)
@@ -68,7 +67,7 @@ internal static partial class QuestionBinder
     {
         var grammar = context.Grammar(typeof(Measure));
         var measures = ImmutableArray.CreateBuilder<Measure>();
-        foreach (var item in context.AtMost(context.List(node), 100, "measures", n => n.Span))
+        foreach (var item in context.AtMost(Node.ItemsOf(node), 100, "measures", n => n.Span))
         {
             if (context.Text(item, "A measure") is { } text && Read(context, grammar, item, text).Word is Measure measure)
                 measures.Add(measure with { About = About(measure, organs) });
@@ -113,10 +112,10 @@ internal static partial class QuestionBinder
                     .Entries(node["rivals"], "rivals")
                     .Select(e => new RivalGroup(
                         e.Key.Text,
-                        [.. context.List(e.Value).Select(n => context.Person(n, "A rival")).OfType<PersonId>()]
+                        [.. Node.ItemsOf(e.Value).Select(n => context.Person(n, "A rival")).OfType<PersonId>()]
                     )),
             ],
-            Scope = [.. context.List(node["scope"]).Select(n => n.Text)],
+            Scope = [.. Node.ItemsOf(node["scope"]).Select(n => n.Text)],
         };
     }
 
@@ -146,7 +145,7 @@ internal static partial class QuestionBinder
             var references = ImmutableArray.CreateBuilder<(string, Amendment)>();
             if (value["strike"] is { } strike)
             {
-                var names = string.Join(", ", context.List(strike).Select(n => n.Text));
+                var names = string.Join(", ", Node.ItemsOf(strike).Select(n => n.Text));
                 foreach (var under in (string[])["", " under reference 2"])
                 {
                     if (amendments.Read($"strike {names}{under}", strike) is { } change)

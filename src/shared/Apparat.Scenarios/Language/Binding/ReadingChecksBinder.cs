@@ -24,7 +24,7 @@ internal static class ReadingChecksBinder
         ImmutableDictionary<string, string> Answers(string key) => ByName(key, node => context.Text(node, "An answer") ?? "");
 
         ImmutableDictionary<string, ImmutableArray<string>> Lists(string key) =>
-            ByName(key, node => context.List(node).Select(item => item.Text).ToImmutableArray());
+            ByName(key, node => Node.ItemsOf(node).Select(item => item.Text).ToImmutableArray());
 
         ImmutableDictionary<string, T> ByName<T>(string key, Func<Node, T> value) =>
             (checks[key]?.Entries ?? [])

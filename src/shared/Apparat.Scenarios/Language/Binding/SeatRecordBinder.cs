@@ -7,7 +7,7 @@ internal static class SeatRecordBinder
 
     /// <summary>The bodies of which the record has every member.</summary>
     public static ImmutableArray<OrganId> Covers(BindingContext context, Node? node) =>
-        [.. context.List(node?["covers"]).Select(n => context.Organ(n, "A body that the record covers")).OfType<OrganId>()];
+        [.. Node.ItemsOf(node?["covers"]).Select(n => context.Organ(n, "A body that the record covers")).OfType<OrganId>()];
 
     /// <summary>The recorded seats, from the table and then from the scenario itself.</summary>
     public static Record Bind(BindingContext context, Node? node, Node? table, Cast cast)
@@ -28,7 +28,7 @@ internal static class SeatRecordBinder
                     csv.Citation(row, context)
                 );
         }
-        foreach (var seat in context.AtMost(context.List(node?["seats"]), MostTenures, "recorded seats", s => s.Span))
+        foreach (var seat in context.AtMost(Node.ItemsOf(node?["seats"]), MostTenures, "recorded seats", s => s.Span))
         {
             context.Know(seat, "A recorded seat", ScenarioShapes.RecordedSeat);
             Add(context, tenures, places, h => seat[h], seat.Span, context.Cite(seat, Citation.None));

@@ -245,7 +245,7 @@ internal sealed class ClaimReader
         }
         foreach (var (name, value) in _context.Entries(readings, "Readings"))
         {
-            ImmutableArray<Saying> sayings = [.. _context.List(value).SelectMany(n => Sayings(n, n.Text, 0))];
+            ImmutableArray<Saying> sayings = [.. Node.ItemsOf(value).SelectMany(n => Sayings(n, n.Text, 0))];
             if (sayings.Length > 0)
                 all.Add(new(name.Text, sayings));
         }
@@ -322,7 +322,7 @@ internal sealed class ClaimReader
     private ImmutableArray<Node> List(Node? node)
     {
         if (node is null || node.Kind != NodeKind.Text)
-            return _context.List(node);
+            return Node.ItemsOf(node);
         var all = ImmutableArray.CreateBuilder<Node>();
         var start = 0;
         foreach (var part in node.Text.Split(';'))

@@ -61,6 +61,6 @@ internal static class PhrasebookBinder
             Ignored = Texts(node["ignore"]),
         };
 
-        ImmutableArray<string> Texts(Node? list) => [.. context.List(list).Select(n => context.Text(n, "A wording")).OfType<string>()];
+        ImmutableArray<string> Texts(Node? list) => [.. Node.ItemsOf(list).Select(n => context.Text(n, "A wording")).OfType<string>()];
     }
 }

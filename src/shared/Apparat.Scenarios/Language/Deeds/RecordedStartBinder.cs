@@ -56,9 +56,9 @@ internal static class RecordedStartBinder
 
     private static ImmutableArray<string> Names(BindingContext context, Node? list, string kind, List<string> known)
     {
-        foreach (var unknown in context.List(list).Where(item => !known.Contains(item.Text)))
+        foreach (var unknown in Node.ItemsOf(list).Where(item => !known.Contains(item.Text)))
             context.Unknown(unknown, kind, unknown.Text, known);
-        return [.. context.List(list).Select(item => item.Text)];
+        return [.. Node.ItemsOf(list).Select(item => item.Text)];
     }
 
     private static ImmutableArray<Intervention> ReadDeeds(BindingContext context, Node? list, Scenario scenario)
@@ -67,7 +67,7 @@ internal static class RecordedStartBinder
             return [];
         var reader = new AmendmentReader(scenario, context.Lexicon, context.Diagnostics);
         var deeds = ImmutableArray.CreateBuilder<Intervention>();
-        foreach (var item in context.AtMost(context.List(list), MostDeeds, "deeds", node => node.Span))
+        foreach (var item in context.AtMost(Node.ItemsOf(list), MostDeeds, "deeds", node => node.Span))
         {
             if (context.Text(item, "A deed") is not { } text)
                 continue;

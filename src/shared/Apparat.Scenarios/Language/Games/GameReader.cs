@@ -210,7 +210,7 @@ internal sealed partial class GameReader
         var of = new Dictionary<int, string>(entries.FactionOf);
         foreach (var (key, value) in node is { Kind: NodeKind.Map } map ? map.Entries : [])
         {
-            foreach (var member in context.List(value))
+            foreach (var member in Node.ItemsOf(value))
             {
                 if (context.Text(member, "A member of a faction") is not { } name)
                     continue;

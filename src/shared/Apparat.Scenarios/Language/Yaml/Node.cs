@@ -65,6 +65,12 @@ public sealed class Node
     /// <summary>The value of a key, under either name if it has two; null if there is none.</summary>
     public Node? this[string key] => Value(key) ?? (KeyAliases.Other(key) is { } other ? Value(other) : null);
 
+    /// <summary>The items of a list. A single value stands for a list of one, and a missing or empty one for none.</summary>
+    internal static ImmutableArray<Node> ItemsOf(Node? node) =>
+        node is null or { IsEmpty: true } ? []
+        : node.Kind == NodeKind.List ? node.Items
+        : [node];
+
     private Node? Value(string key) => Entries.FirstOrDefault(e => e.Key.Text == key).Value;
 
     /// <summary>The place of a part of a scalar's text, also where it is folded over several lines.</summary>

@@ -1,4 +1,4 @@
-namespace Apparat.Rulebooks;
+namespace Apparat.Model;
 
 internal static class Bisection
 {
