@@ -9,12 +9,7 @@ internal sealed class EnsembleSet
     internal long Runs => _byWorld.Values.Sum(tables => tables.Sum(t => (long)t.Runs));
 
     /// <summary>Adds a table.</summary>
-    public void Add(Ensemble ensemble)
-    {
-        if (!_byWorld.TryGetValue(WorldOf(ensemble.Plan), out var tables))
-            _byWorld[WorldOf(ensemble.Plan)] = tables = [];
-        tables.Add(ensemble);
-    }
+    public void Add(Ensemble ensemble) => _byWorld.GetOrAdd(WorldOf(ensemble.Plan), _ => []).Add(ensemble);
 
     /// <summary>
     /// The runs of a plan that are in any table of the same version with all that the plan watches, ascending by run number; none if there are

@@ -198,20 +198,12 @@ internal sealed class LintContext
     public bool SameMeet(OrganId? one, OrganId? other) => one is { } a && other is { } b && Graph.WhoMeets(a) == Graph.WhoMeets(b);
 
     /// <summary>A meeting of members at the means of their number and turnout.</summary>
-    public MemberMeeting Meeting(OrganId members, Majority majority)
-    {
-        if (!_meetings.TryGetValue((members, majority), out var meeting))
-            _meetings[(members, majority)] = meeting = MemberMeeting.Of(Graph, members, majority, Mean);
-        return meeting;
-    }
+    public MemberMeeting Meeting(OrganId members, Majority majority) =>
+        _meetings.GetOrAdd((members, majority), _ => MemberMeeting.Of(Graph, members, majority, Mean));
 
     /// <summary><see cref="IndependentTurnover.Months"/>, which sums a long series that every story asks for again.</summary>
-    public double MonthsToVacate(int seats, int needed, double turnover)
-    {
-        if (!_monthsToVacate.TryGetValue((seats, needed, turnover), out var months))
-            _monthsToVacate[(seats, needed, turnover)] = months = IndependentTurnover.Months(seats, needed, turnover);
-        return months;
-    }
+    public double MonthsToVacate(int seats, int needed, double turnover) =>
+        _monthsToVacate.GetOrAdd((seats, needed, turnover), _ => IndependentTurnover.Months(seats, needed, turnover));
 
     /// <summary>The votes that carry a motion at a usual meeting, and the votes cast there. Nobody gathers proxies for it.</summary>
     public (int Needed, int Present) VotesFor(OrganId body, Majority majority, Rule? under = null) =>

@@ -18,8 +18,7 @@ internal sealed class TopicQuoter(RuleIndex rules)
         var (clauses, shown) = (new List<NumberedClause>(), new HashSet<RuleSentence>());
         foreach (var sentence in likeliestFirst.Where(one => !shown.Contains(one) && !one.Excerpt.IsOfContents))
         {
-            if (!_quoted.TryGetValue(sentence, out var whole))
-                _quoted[sentence] = whole = WholeOf(sentence);
+            var whole = _quoted.GetOrAdd(sentence, WholeOf);
             clauses.Add(whole.Clause);
             shown.UnionWith(whole.Sentences);
             if (clauses.Count == MostClauses)
@@ -82,7 +81,7 @@ internal sealed class TopicQuoter(RuleIndex rules)
 
     private static bool HasCount(RuleSentence sentence) => sentence.Words.Tokens.Any(word => word.Count is not null);
 
-    private (NumberedClause, List<RuleSentence>) WholeOf(RuleSentence own)
+    private (NumberedClause Clause, List<RuleSentence> Sentences) WholeOf(RuleSentence own)
     {
         var sentences = WholeClause.Of(own, rules).ToList();
         if (sentences.Sum(sentence => sentence.Sentence.Text.AsSpan().Count(' ') + 1) > LongestClause)

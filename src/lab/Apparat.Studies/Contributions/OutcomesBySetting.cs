@@ -17,12 +17,7 @@ internal sealed class OutcomesBySetting(FactorWorlds worlds)
 
     public bool Has(Setting set, int run) => _truth.TryGetValue(set, out var runs) && runs.ContainsKey(run);
 
-    public void Set(Setting set, int run, bool truth)
-    {
-        if (!_truth.TryGetValue(set, out var runs))
-            _truth[set] = runs = [];
-        runs[run] = truth;
-    }
+    public void Set(Setting set, int run, bool truth) => _truth.GetOrAdd(set, _ => [])[run] = truth;
 
     /// <summary>What size alone predicts of a setting's truth in a run, from none and all on a straight line: taken off to lessen noise.
     /// A straight line adds nothing to any interaction.</summary>

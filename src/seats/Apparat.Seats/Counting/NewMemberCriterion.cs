@@ -109,8 +109,7 @@ internal sealed class AppointedByCriterion(ImmutableArray<string> appointers, Im
 
     protected override IEnumerable<Member> Earlier(Vote vote)
     {
-        if (!_predecessors.TryGetValue(vote.Roster, out var predecessors))
-            _predecessors[vote.Roster] = predecessors = vote.Roster.Predecessors();
+        var predecessors = _predecessors.GetOrAdd(vote.Roster, _ => vote.Roster.Predecessors());
         return vote
             .Stances.Where(s => appointers.Contains(s.Seat.AppointedBy))
             .Select(s => Replaced(vote.Roster.SeatOf(s.Seat.Member, s.Seat.From)))

@@ -84,8 +84,9 @@ internal sealed class RecountFileLoader(IEnumerable<TableInputFile> files, IEnum
     /// <summary>The rows of a table; none if there is no such file or it cannot be read.</summary>
     public IEnumerable<TableRow> Rows(string table, string[] needed, params string[] optional)
     {
-        if (!_open.TryGetValue(table, out var open))
-            _open[table] = open = Read(table, needed) is { } text ? Open(text, needed.Union([.. optional, "source", "note"])) : null;
+        var open = _open.GetOrAdd(table, _ =>
+            Read(table, needed) is { } text ? Open(text, needed.Union([.. optional, "source", "note"])) : null
+        );
         foreach (var row in (open?.Text.Rows ?? []).TakeWhile(_ => !Diagnostics.AreClosed))
         {
             Cancel.ThrowIfCancellationRequested();

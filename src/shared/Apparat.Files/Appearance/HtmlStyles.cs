@@ -249,8 +249,7 @@ internal sealed partial class HtmlStyles(CancellationToken cancel)
 
     private bool TryAdd((string Property, string Name) key, ISelector? selector, string value)
     {
-        if (!rules.TryGetValue(key, out var alike))
-            rules[key] = alike = [];
+        var alike = rules.GetOrAdd(key, _ => []);
         if (selector is null || alike.Count >= MostRulesForAName)
             return false;
         alike.Add(new(selector, count++, value));

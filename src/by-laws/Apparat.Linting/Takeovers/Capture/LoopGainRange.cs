@@ -62,8 +62,7 @@ internal sealed class LoopGains
     public LoopGainRange Of(int node)
     {
         var group = Circles.GroupOf(node);
-        if (!_ranges.TryGetValue(group[0], out var ranges))
-            _ranges[group[0]] = ranges = RangesOf(group);
+        var ranges = _ranges.GetOrAdd(group[0], _ => RangesOf(group));
         return ranges[Array.BinarySearch(group, node)];
     }
 
@@ -120,14 +119,9 @@ internal sealed class LoopGains
     {
         if (_priors[name] is not { } prior || prior.Low >= prior.High)
             return null;
-        if (!_drawn.TryGetValue((name, draws), out var values))
-        {
-            // Equal priors have equal slices.
-            if (!_slices.TryGetValue((prior, draws), out var slices))
-                _slices[(prior, draws)] = slices = Slices(prior, draws);
-            _drawn[(name, draws)] = values = Shuffled(name, slices);
-        }
-        return values;
+        // Equal priors have equal slices.
+        var slices = _slices.GetOrAdd((prior, draws), _ => Slices(prior, draws));
+        return _drawn.GetOrAdd((name, draws), _ => Shuffled(name, slices));
     }
 
     private static double[] Slices(Distribution prior, int draws) =>

@@ -33,8 +33,7 @@ internal sealed class SelectionCircles
     public double GainOf(int node)
     {
         var group = _groupOf[node];
-        if (!_gains.TryGetValue(group, out var gains))
-            _gains[group] = gains = GainsOf(node, RowOf);
+        var gains = _gains.GetOrAdd(group, _ => GainsOf(node, RowOf));
         return gains[Array.BinarySearch(_groups[group], node)];
     }
 

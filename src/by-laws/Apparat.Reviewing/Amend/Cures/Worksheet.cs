@@ -92,9 +92,7 @@ internal sealed class Worksheet
                 );
         if (cure is null)
             return null;
-        if (!_plans.TryGetValue(cure, out var plan))
-            plan = _plans[cure] = new(cure, _target, _document.Source, Sections, cancel);
-        return plan;
+        return _plans.GetOrAdd(cure, _ => new(cure, _target, _document.Source, Sections, cancel));
     }
 
     private static string WordingIfOther(Rewrite finished, Rewrite today) =>

@@ -53,8 +53,7 @@ internal sealed partial class WordFields
     {
         string? Switch(string name) => words.SkipWhile(word => word != name).ElementAtOrDefault(1);
         var depth = Math.Clamp(kind is "LISTNUM" ? ClauseNumerals.Whole(Switch(@"\l")) - 1 ?? 0 : outlineLevel ?? BodyText, 0, BodyText);
-        if (!counters.TryGetValue(kind, out var counts))
-            counters[kind] = counts = new int[BodyText + 1];
+        var counts = counters.GetOrAdd(kind, _ => new int[BodyText + 1]);
         counts[depth] = ClauseNumerals.Whole(Switch(@"\s")) ?? counts[depth] + 1;
         counts.AsSpan(depth + 1).Clear();
         if (kind is "AUTONUMLGL" || words.Contains("LegalDefault"))

@@ -25,8 +25,7 @@ internal sealed class WordNumbering(OfficeXmlElement part, Dictionary<string, Of
         var levels = Enumerable.Range(0, Levels).Select(i => At(list, "lvlOverride", i)?["lvl"] ?? At(definition, "lvl", i)).ToArray();
         if (levels[depth] is not { } level)
             return null;
-        if (!counters.TryGetValue(definition, out var counts))
-            counters[definition] = counts = new int?[Levels];
+        var counts = counters.GetOrAdd(definition, _ => new int?[Levels]);
 
         counts[depth] =
             At(list, "lvlOverride", depth)?["startOverride"] is { } restart && usedOverrides.Add(restart)

@@ -181,8 +181,7 @@ internal static class MechanismCardBinder
         }
         context.Know(item, "A fact", ScenarioShapes.CardFact);
         var file = named[0].Text;
-        if (!tables.TryGetValue(file, out var table))
-            tables[file] = table = CsvTable.Read(context, named[0], "source", "confidence");
+        var table = tables.GetOrAdd(file, _ => CsvTable.Read(context, named[0], "source", "confidence"));
         if (table is null)
             return null;
         string[] cells = [.. named.Skip(1).Select(n => n.Text)];

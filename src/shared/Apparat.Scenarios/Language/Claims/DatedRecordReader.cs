@@ -432,11 +432,6 @@ internal sealed partial class DatedRecordReader(BindingContext context, CaseOutl
 
         public int Find(string name) => _places.GetValueOrDefault(name, -1);
 
-        public int Of(string name)
-        {
-            if (!_places.TryGetValue(name, out var place))
-                _places[name] = place = _places.Count;
-            return place;
-        }
+        public int Of(string name) => _places.GetOrAdd(name, _ => _places.Count);
     }
 }

@@ -238,9 +238,7 @@ internal sealed class PlayerDeclarations(BindingContext context, string rules)
                         $"\"{attribute}\" of \"{Players[place].Name}\" is negative.",
                         "a number that is not negative"
                     );
-                if (!_values.TryGetValue(attribute, out var values))
-                    _values[attribute] = values = [];
-                values[place] = number;
+                _values.GetOrAdd(attribute, _ => [])[place] = number;
                 break;
         }
     }

@@ -42,9 +42,8 @@ internal sealed class DeclaredNames
     public bool Declare(Type kind, string name, int index)
     {
         _declared = null;
-        var names = _byKind.TryGetValue(kind, out var known) ? known : _byKind[kind] = new();
-        if (!_inOrder.TryGetValue(kind, out var order))
-            _inOrder[kind] = order = [];
+        var names = _byKind.GetOrAdd(kind, _ => new());
+        var order = _inOrder.GetOrAdd(kind, _ => []);
         var free = names.TryAdd(AsRead(Bare(name)), index);
         // What is called as another keeps its place, so that those after it keep their names.
         if (free || order.Count == index)
