@@ -8,7 +8,7 @@ public sealed class FewRunsFacts
     [Fact]
     public void What_a_modelling_choice_changes_is_not_known_from_a_few_equal_histories()
     {
-        var choice = new ModellingChoice("a choice", "M1", "0", "1", new SetParameter("nothing", new Fixed(1)));
+        var choice = new ModellingChoice("a choice", "0", "1", new SetParameter("nothing", new Fixed(1)));
         var answer = Answer(new RobustnessStudy(Scenario(), [choice], seed: 3, runs: 5), (_, _, who) => who == A, out _);
 
         LeavesOpen(answer.Choices[0].OfficeChange);

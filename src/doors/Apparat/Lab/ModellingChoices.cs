@@ -7,28 +7,25 @@ internal static class ModellingChoices
 
     /// <summary>A choice, before its change is parsed for a scenario.</summary>
     /// <param name="Name">What was chosen.</param>
-    /// <param name="Where">The part of the model that it belongs to.</param>
     /// <param name="Standard">As it is.</param>
     /// <param name="Alternative">As it could be.</param>
     /// <param name="Needs">The parameter that a scenario must have for the choice to be one; null if every scenario has it.</param>
     /// <param name="Sentence">The change that makes it so.</param>
-    public sealed record Choice(string Name, string Where, string Standard, string Alternative, string? Needs, string Sentence);
+    public sealed record Choice(string Name, string Standard, string Alternative, string? Needs, string Sentence);
 
     /// <summary>The choices: ways of making one number of many first, then fixed constants.</summary>
     public static ImmutableArray<Choice> All { get; } =
     [
         new(
             "reputation of a side",
-            "votes",
             "that of its most respected leader",
             "the sum over its leaders",
             "b_pres",
             "without voters weigh prestige; with voters weigh prestige summed over a side"
         ),
-        new("number of leaders on a side", "votes", "counts as 0.3 ln(1+n)", "does not count", "side_size", "side_size is 0"),
+        new("number of leaders on a side", "counts as 0.3 ln(1+n)", "does not count", "side_size", "side_size is 0"),
         new(
             "power of a side to punish",
-            "votes",
             "that of its strongest leader",
             "that of all its leaders together",
             "b_fear",
@@ -36,46 +33,29 @@ internal static class ModellingChoices
         ),
         new(
             "whom voters fear",
-            "votes",
             "the side they expect to win",
             "both sides equally",
             "b_fear",
             "without voters weigh their fears; with voters fear both sides without foresight"
         ),
-        new("several powers over one seat", "votes", "each adds to the threat", "only the strongest counts", null, "joint_reach is 0"),
-        new(
-            "risk to a person with several seats",
-            "votes",
-            "the average, weighted by rank",
-            "only the highest seat counts",
-            null,
-            "all_seats is 0"
-        ),
-        new("rank of a person", "votes", "their highest seat", "all their seats added up", null, "best_seat is 0"),
-        new("reputation risked by taking sides", "votes", "45 to 80%", "a quarter", "stake", "stake is 0.25"),
-        new("reputation risked by taking sides", "votes", "45 to 80%", "all of it", "stake", "stake is 1"),
-        new("least loyalty of a supporter", "loyalty", "0.15", "0.05", null, "weakest_tie is 0.05"),
-        new("least loyalty of a supporter", "loyalty", "0.15", "0.3", null, "weakest_tie is 0.3"),
-        new(
-            "how support is counted",
-            "alliances",
-            "split by loyalty (softmax)",
-            "each member counts for one leader",
-            "temperature",
-            "temperature is 0"
-        ),
+        new("several powers over one seat", "each adds to the threat", "only the strongest counts", null, "joint_reach is 0"),
+        new("risk to a person with several seats", "the average, weighted by rank", "only the highest seat counts", null, "all_seats is 0"),
+        new("rank of a person", "their highest seat", "all their seats added up", null, "best_seat is 0"),
+        new("reputation risked by taking sides", "45 to 80%", "a quarter", "stake", "stake is 0.25"),
+        new("reputation risked by taking sides", "45 to 80%", "all of it", "stake", "stake is 1"),
+        new("least loyalty of a supporter", "0.15", "0.05", null, "weakest_tie is 0.05"),
+        new("least loyalty of a supporter", "0.15", "0.3", null, "weakest_tie is 0.3"),
+        new("how support is counted", "split by loyalty (softmax)", "each member counts for one leader", "temperature", "temperature is 0"),
         new(
             "whom an alliance opposes",
-            "alliances",
             "the greatest threat on average",
             "the rival whom most contenders fear most",
             "a_I",
             "alliances balance against whoever is most feared"
         ),
-        new("how alliances form", "alliances", "against the greatest threat", "not at all", "a_I", "there are no alliances"),
+        new("how alliances form", "against the greatest threat", "not at all", "a_I", "there are no alliances"),
         new(
             "how alliances form",
-            "alliances",
             "against the greatest threat",
             "the ultimate ruling coalition",
             "a_I",
@@ -83,7 +63,6 @@ internal static class ModellingChoices
         ),
         new(
             "how alliances form",
-            "alliances",
             "against the greatest threat",
             "the minimal winning coalition",
             "a_I",
@@ -91,7 +70,6 @@ internal static class ModellingChoices
         ),
         new(
             "how dislike of a policy grows",
-            "votes",
             "by the square of the distance",
             "by the distance",
             "b_pol",
@@ -99,43 +77,34 @@ internal static class ModellingChoices
         ),
         new(
             "gratitude for a seat",
-            "appointments",
             "70% to the slate's author, 30% to the voters",
             "half each",
             null,
             "credit_list is 0.5; credit_votes is 0.5"
         ),
-        new("candidates for a seat", "appointments", "5", "3", null, "candidates is 3"),
-        new("candidates for a seat", "appointments", "5", "8", null, "candidates is 8"),
-        new("error in judging loyalty without files", "appointments", "0.3", "0.6", null, "file_noise is 0.6"),
-        new("how evenly support is split (temperature)", "alliances", "0.2", "0.1", "temperature", "temperature is 0.1"),
-        new("how evenly support is split (temperature)", "alliances", "0.2", "0.4", "temperature", "temperature is 0.4"),
-        new("delay before a threat is noticed", "alliances", "until a vote shows it", "none", "lag", "hidden is 0; lag is 0"),
-        new("delay before a threat is noticed", "alliances", "until a vote shows it", "6 months", "lag", "hidden is 0; lag is 6"),
-        new(
-            "the list for a congress",
-            "appointments",
-            "is shared by the ruling alliance",
-            "is its author's alone",
-            null,
-            "shared_list is 0"
-        ),
-        new("sanctions", "votes", "need a public offence", "need none", "b_step", "b_step is 0"),
-        new("pull of the winning side", "votes", "about 3", "none", "b_band", "b_band is 0"),
-        new("leaders at elections", "appointments", "are elected as a list", "stand one by one", null, "whole_list is 0"),
-        new("error in judging a threat", "alliances", "0.02", "0.2", "threat_noise", "threat_noise is 0.2"),
-        new("reluctance to join an alliance", "alliances", "0.6", "none", "reluctance", "reluctance is 0"),
-        new("weight of policy in joining an alliance", "alliances", "4", "none", "policy_pull", "policy_pull is 0"),
-        new("bias against removals", "votes", "0.5", "none", "status_quo", "status_quo is 0"),
-        new("bias against removals", "votes", "0.5", "1", "status_quo", "status_quo is 2"),
-        new("loyalty that passes to an heir", "loyalty", "half", "a quarter", "xi", "xi is 0.25"),
-        new("loyalty that passes to an heir", "loyalty", "half", "three quarters", "xi", "xi is 0.75"),
-        new("reputation that passes to heirs", "loyalty", "0.3", "none", "legacy", "legacy is 0"),
-        new("suspicion caused by a withheld document", "documents", "0.1 to 0.3", "none", "ups", "ups is 0"),
-        new("suspicion caused by a withheld document", "documents", "0.1 to 0.3", "0.4", "ups", "ups is 0.4"),
+        new("candidates for a seat", "5", "3", null, "candidates is 3"),
+        new("candidates for a seat", "5", "8", null, "candidates is 8"),
+        new("error in judging loyalty without files", "0.3", "0.6", null, "file_noise is 0.6"),
+        new("how evenly support is split (temperature)", "0.2", "0.1", "temperature", "temperature is 0.1"),
+        new("how evenly support is split (temperature)", "0.2", "0.4", "temperature", "temperature is 0.4"),
+        new("delay before a threat is noticed", "until a vote shows it", "none", "lag", "hidden is 0; lag is 0"),
+        new("delay before a threat is noticed", "until a vote shows it", "6 months", "lag", "hidden is 0; lag is 6"),
+        new("the list for a congress", "is shared by the ruling alliance", "is its author's alone", null, "shared_list is 0"),
+        new("sanctions", "need a public offence", "need none", "b_step", "b_step is 0"),
+        new("pull of the winning side", "about 3", "none", "b_band", "b_band is 0"),
+        new("leaders at elections", "are elected as a list", "stand one by one", null, "whole_list is 0"),
+        new("error in judging a threat", "0.02", "0.2", "threat_noise", "threat_noise is 0.2"),
+        new("reluctance to join an alliance", "0.6", "none", "reluctance", "reluctance is 0"),
+        new("weight of policy in joining an alliance", "4", "none", "policy_pull", "policy_pull is 0"),
+        new("bias against removals", "0.5", "none", "status_quo", "status_quo is 0"),
+        new("bias against removals", "0.5", "1", "status_quo", "status_quo is 2"),
+        new("loyalty that passes to an heir", "half", "a quarter", "xi", "xi is 0.25"),
+        new("loyalty that passes to an heir", "half", "three quarters", "xi", "xi is 0.75"),
+        new("reputation that passes to heirs", "0.3", "none", "legacy", "legacy is 0"),
+        new("suspicion caused by a withheld document", "0.1 to 0.3", "none", "ups", "ups is 0"),
+        new("suspicion caused by a withheld document", "0.1 to 0.3", "0.4", "ups", "ups is 0.4"),
         new(
             "support for the holder at the start",
-            "loyalty",
             "as in the scenario",
             "20% of members",
             Leanings,
@@ -143,7 +112,6 @@ internal static class ModellingChoices
         ),
         new(
             "support for the holder at the start",
-            "loyalty",
             "as in the scenario",
             "30% of members",
             Leanings,
@@ -151,7 +119,6 @@ internal static class ModellingChoices
         ),
         new(
             "support for the holder at the start",
-            "loyalty",
             "as in the scenario",
             "40% of members",
             Leanings,
@@ -165,16 +132,9 @@ internal static class ModellingChoices
     /// </summary>
     public static ImmutableArray<Choice> Channels { get; } =
     [
-        new(
-            "gratitude",
-            "loyalty",
-            "people are loyal to those who chose them",
-            "switched off",
-            "l0",
-            "without those placed owe their patron"
-        ),
-        new("career", "votes", "voters weigh their own careers", "switched off", "b_off", "b_off is 0"),
-        new("fear", "votes", "voters weigh their fears", "switched off", "b_fear", "b_fear is 0"),
+        new("gratitude", "people are loyal to those who chose them", "switched off", "l0", "without those placed owe their patron"),
+        new("career", "voters weigh their own careers", "switched off", "b_off", "b_off is 0"),
+        new("fear", "voters weigh their fears", "switched off", "b_fear", "b_fear is 0"),
     ];
 
     /// <summary>The choices that a scenario makes, each with its edit.</summary>
@@ -188,13 +148,7 @@ internal static class ModellingChoices
         [
             .. (choices.IsDefault ? All : choices)
                 .Where(c => c.Needs is null || known.Contains(c.Needs))
-                .Select(c => new ModellingChoice(
-                    c.Name,
-                    c.Where,
-                    c.Standard,
-                    c.Alternative,
-                    ScenarioFile.Change(scenario, [c.Sentence], [])!
-                )),
+                .Select(c => new ModellingChoice(c.Name, c.Standard, c.Alternative, ScenarioFile.Change(scenario, [c.Sentence], [])!)),
         ];
     }
 
