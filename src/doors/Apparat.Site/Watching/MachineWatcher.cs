@@ -75,7 +75,9 @@ internal sealed class MachineWatcher(Machine machine, GameStoryFile story)
             real,
             Opening(stage),
             string.Join(' ', basis.Where(sentence => sentence.Length > 0)),
-            scenario is { Record.Tenures.IsEmpty: true, Question.Scope: var scope } ? string.Join(' ', scope) : "",
+            pick is not null ? RunPick.Caution
+                : scenario is { Record.Tenures.IsEmpty: true, Question.Scope: var scope } ? string.Join(' ', scope)
+                : "",
             pick is null ? "" : $"The unchanged run was picked {pick.Why} {pick.Lacks}".TrimEnd(),
             [.. (pick?.Departures ?? []).GroupBy(one => machine.MonthOf(one.Day)).Select(Correction)],
             Pair(first, run),

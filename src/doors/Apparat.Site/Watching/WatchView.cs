@@ -6,7 +6,7 @@ namespace Apparat.Site;
 /// <param name="Real">What really happened.</param>
 /// <param name="Opening">The sentence of the first month.</param>
 /// <param name="Basis">Where the runs start, and what winning means.</param>
-/// <param name="Scope">What the author says of a scenario without a record, such as that it is invented.</param>
+/// <param name="Scope">How far to trust the picture: that the answer overrules it, or that a scenario without a record is invented.</param>
 /// <param name="Picked">Why the pair's run was picked as close to the record; empty if it was not.</param>
 /// <param name="Corrections">For each month in which that run, unchanged, departs from the record: what really happened.</param>
 /// <param name="Pair">The first pair.</param>

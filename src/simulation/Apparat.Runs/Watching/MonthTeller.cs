@@ -82,7 +82,8 @@ internal sealed class MonthTeller(Machine machine, Func<Trace, Trace> rename, Na
                         phrases.Asks(vote),
                         vote.Yes,
                         vote.No,
-                        BallotsOf(roll, seats.Followings[roll])
+                        BallotsOf(roll, seats.Followings[roll]),
+                        [.. Scenario.Cast.Heads.Select(leader => PublicStand.Of(leader, vote))]
                     )
                     : null
             );

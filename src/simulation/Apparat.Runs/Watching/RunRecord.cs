@@ -58,7 +58,8 @@ internal sealed record MonthEvent(string Text, bool IsTurningPoint, bool IsReal,
 /// <param name="Yes">Votes for.</param>
 /// <param name="No">Votes against.</param>
 /// <param name="Ballots">Who voted how.</param>
-internal sealed record ShownVote(int Body, string Meeting, string Motion, int Yes, int No, Ballots Ballots);
+/// <param name="Stands">For each leader: 1 if they were for the motion, -1 if against it, and else 0.</param>
+internal sealed record ShownVote(int Body, string Meeting, string Motion, int Yes, int No, Ballots Ballots, int[] Stands);
 
 /// <summary>A table in columns, with a row for each voter or class of counted voters.</summary>
 internal sealed record Ballots(int[] Person, int[] Follows, int[] Yes, int[] No);

@@ -2000,6 +2000,7 @@ export interface ShownVote {
   yes: number;
   no: number;
   ballots: Ballots;
+  stands: number[];
 }
 
 export interface SuggestedAnswerView {

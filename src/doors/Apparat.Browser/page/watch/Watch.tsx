@@ -176,8 +176,8 @@ function Controls({ view: { stage, real, scope }, player, from, corrections, unc
           ))}
         </div>
       </div>
-      {scope && <p class="scope-line">{scope}</p>}
       <div class="real-lines">
+        {scope && <p class="scope-line">{scope}</p>}
         {real.length > 0 && (happened?.month ?? -1) === lastNews && (
           <p class={happened?.month === month ? "real-line just-now" : "real-line"}>
             <b>What really happened{happened ? `, ${stage.months[happened.month]!.name}:` : ""}</b>{" "}

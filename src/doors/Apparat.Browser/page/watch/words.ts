@@ -1,6 +1,6 @@
 // The figures of the record in words, for a tapped dot and for a screen reader.
 import type { RunRecord, Stage } from "../engine/calls";
-import { assemblyIn, ballotsOf, isFollowed, isNew, isPast, leaderName, leaderOf, seatsIn, sum } from "./seats";
+import { assemblyIn, ballotsOf, isFollowed, isNew, isPast, leaderName, leaderOf, seatsIn, sum, type Ballot } from "./seats";
 
 /** A person in a body, or a block of a counted body. */
 export interface Picked {
@@ -108,7 +108,18 @@ function personInWords(stage: Stage, run: RunRecord, month: number, body: number
     voted >= 0 &&
       !(isFollowed(run, person, month) && voted === run.followed!.voted) &&
       `In the simulated vote of ${stage.months[voted]!.name}, voted ${ballotIn(voted)!.yes > 0 ? "for" : "against"} the motion ${run.months[voted]!.event!.vote!.motion}.`,
+    voted >= 0 && !isLeader && follows !== undefined && voteAgainstLeader(stage, run, voted, ballotIn(voted)!, follows),
   ];
+}
+
+/** Why somebody voted against the leader whom they follow now; nothing if they did not. */
+function voteAgainstLeader(stage: Stage, run: RunRecord, month: number, ballot: Ballot, follows: number) {
+  const stand = run.months[month]!.event!.vote!.stands[follows] ?? 0;
+  if (stand * (ballot.yes - ballot.no) >= 0) return undefined;
+  if (ballot.follows !== follows) return `At that time, followed ${sideOf(stage, ballot.follows)}.`;
+  const before = run.seats.find(({ person, from, until }) => person === ballot.person && from < month && month <= until + 1);
+  if (before && before.follows !== follows) return `Until that month, followed ${sideOf(stage, before.follows)}.`;
+  return `In that vote, broke ranks with ${leaderName(stage, follows)}, as followers sometimes do.`;
 }
 
 // In the month of a congress, a boss is drawn as they came to it, and may sit on another side in the committee that it elected.

@@ -40,6 +40,7 @@ internal sealed record ChronicleStart(EnsemblePlan Plan, int Run, ImmutableArray
         var closest = run is null && keepsSeats ? await Closest(name, unchanged, notices.Add, cancel).ConfigureAwait(false) : null;
         string[] notes =
         [
+            closest is not null && change is null ? RunPick.Caution : "",
             keepsSeats ? $"It has the recorded start: the real seats and alliances of {DateText.MonthOf(real.Until)}."
             : plan.World.ReplayUntil is null
                 ? $"The real seats of {DateText.MonthOf(real.Until)} would undo this change, so all is simulated from the first day."
