@@ -1,3 +1,5 @@
+using Apparat.Vocabulary;
+
 namespace Apparat.Runs;
 
 /// <summary>Picks the lines of a chronicle that fit on one page, the weightiest first.</summary>
@@ -20,6 +22,9 @@ internal sealed class HighlightPicker(Scenario scenario)
         Routine,
     }
 
+    /// <summary>Whether the last events give up their reasons, where one of the holder's ways to gain would otherwise find no room.</summary>
+    public bool MayDropReasons { get; init; }
+
     public ImmutableArray<ChronicleLine> Of(ImmutableArray<ChronicleLine> lines, int room)
     {
         if (lines.Sum(Words) <= Math.Min(room, FewWords))
@@ -32,7 +37,13 @@ internal sealed class HighlightPicker(Scenario scenario)
                     (Place: place, Weight: examples.Contains(line) ? Weight.TurningPoint : Weigh(line, seen.Add(Subject(line))))
             )
             .Where(line => line.Weight != Weight.Routine || scenario.Question is null)
-            .OrderBy(line => line.Weight);
+            .OrderBy(line => line.Weight)
+            .ToList();
+        if (MayDropReasons)
+        {
+            var upToLastExample = weighed[..(weighed.FindLastIndex(line => examples.Contains(lines[line.Place])) + 1)];
+            lines = WithFewerReasons(lines, upToLastExample.ConvertAll(line => line.Place), room);
+        }
         var picked = new SortedSet<int>();
         foreach (var (place, _) in weighed)
         {
@@ -40,6 +51,17 @@ internal sealed class HighlightPicker(Scenario scenario)
                 room -= Words(lines[place]);
         }
         return [.. picked.Select(place => lines[place])];
+    }
+
+    // The latest go first. The reason of an aside is its whole point.
+    private static ImmutableArray<ChronicleLine> WithFewerReasons(ImmutableArray<ChronicleLine> lines, List<int> needed, int room)
+    {
+        foreach (var last in needed.Where(place => lines[place].Aside is null).OrderDescending())
+        {
+            if (needed.Sum(place => Words(lines[place])) > room)
+                lines = lines.SetItem(last, lines[last] with { Reason = null });
+        }
+        return lines;
     }
 
     private static int Words(ChronicleLine line) => OnePage.Words($"{line.When} {line.WithReason}");
@@ -88,6 +110,7 @@ internal sealed class HighlightPicker(Scenario scenario)
             null when line.Aside is { } aside => Weigh(aside, isFirst),
             null when line.IsNewFront => line.IsBreak ? Weight.TurningPoint : Weight.Setting,
             _ when line.IsOverturned => Weight.TurningPoint,
+            { } e when RejectsTheNews(e) => Weight.TurningPoint,
             { Kind: TraceKind.Placed } when isFirst && line.Seats.Any(seat => seat == scenario.Question?.Office) => Weight.Outcome,
             { } e when IsLeader(e.Person) && line.Seats.Any(IsTop) => Weight.Outcome,
             { } e when line.ChangesStanding && IsLeader(e.Person) => Weight.Outcome,
@@ -145,6 +168,13 @@ internal sealed class HighlightPicker(Scenario scenario)
             },
             _ => dated.Happening.Actor == scenario.Question?.Holder ? Weight.TurningPoint : Weight.Cause,
         };
+
+    // Without this vote, a dated proposal would read as if it had passed.
+    private bool RejectsTheNews(TraceEntry vote) =>
+        vote is { Kind: TraceKind.Voted, Move.Kind: MoveKind.Policy, Value: 0 }
+        && scenario.Events.Any(dated =>
+            dated.Happening is OpinionShifts news && news.Issue.Index == vote.Move.Object && scenario.Calendar.At(dated.Date) == vote.Turn
+        );
 
     private bool IsReading(TraceEntry e) => e.Kind == TraceKind.Heard && e.Organ == scenario.Documents[(int)e.Value].Audiences[^1];
 

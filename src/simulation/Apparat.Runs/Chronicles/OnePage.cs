@@ -24,10 +24,11 @@ internal sealed class OnePage(Chronicle whole, NamedAlliance[] alliances, IEnume
                 .. (bodies.Circle() is { } circle ? new[] { circle, HeadStart() } : []).OfType<string>(),
             ],
         };
+        var picker = new HighlightPicker(_trace.Scenario) { MayDropReasons = whole.Corrections.Any() };
         // The words that explain a body count only if it appears.
         for (var room = MostWords - Words(ChronicleText.Render(frame)); ; room -= 5)
         {
-            var picked = new HighlightPicker(_trace.Scenario).Of(lines, room);
+            var picked = picker.Of(lines, room);
             var texts = bodies.Explain([.. frame.Lead, .. picked.Select(line => line.Text)], words);
             var page = frame with
             {
