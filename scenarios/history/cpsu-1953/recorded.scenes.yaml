@@ -31,41 +31,98 @@ scenes:
   Khrushchev kept his job until 1964:
     never: [Khrushchev leaves First Secretary, Khrushchev leaves Presidium]
 # What else the answer or the record says, and a run can contradict. The picture and "tell" name each that the picked run lacks.
+# Each states one fact, so that all of its name is news where a run lacks it.
 details:
+  Zhukov, who is not simulated, helped to arrest Beria:
+    in:      1953-06
+    happens: something that is not simulated
+  the Presidium got no new members until July 1955:
+    until: 1955-06
+    never: a newcomer sits in Presidium
   Kozlov became boss of Leningrad in 1953:
     until:   1953-12
     happens: Kozlov takes over Leningrad
   Malenkov stayed premier until February 1955:
-    from:    1955-01
-    until:   1955-04
+    in:      1955-02
     happens: Malenkov leaves Premier
-  the Presidium had no new members when Malenkov lost the premiership:
-    until: 1955-02
-    never: a newcomer to Presidium votes to remove Malenkov
-  Voroshilov and Mikoyan kept their seats:
-    never: [Voroshilov leaves Presidium, Mikoyan leaves Presidium]
-  Bulganin sided with the rebels, who had 7 of the Presidium's 11 votes:
+  Voroshilov kept his seat:
+    never: Voroshilov leaves Presidium
+  Mikoyan kept his seat:
+    never: Mikoyan leaves Presidium
+  the regional reform passed in February 1957:
+    in:      1957-02
+    happens: policy turns to power for the regions
+  the revolt came only in June 1957:
+    until: 1957-05
+    never: Presidium votes to remove Khrushchev
+  Bulganin was one of 7 rebels:
     from:  1957-01
-    until: 1957-06
-    happens:
-      [Malenkov votes to remove Khrushchev, Molotov votes to remove Khrushchev, Kaganovich votes to remove Khrushchev,
-       Bulganin votes to remove Khrushchev, Voroshilov votes to remove Khrushchev, Pervukhin votes to remove Khrushchev,
-       Saburov votes to remove Khrushchev]
-  both of the Presidium's newcomers backed Khrushchev:
+    until: 1957-12
+    never: Bulganin votes to keep Khrushchev
+  Malenkov was a rebel:
+    from:  1957-01
+    until: 1957-12
+    never: Malenkov votes to keep Khrushchev
+  Molotov was a rebel:
+    from:  1957-01
+    until: 1957-12
+    never: Molotov votes to keep Khrushchev
+  Kaganovich was a rebel:
+    from:  1957-01
+    until: 1957-12
+    never: Kaganovich votes to keep Khrushchev
+  Voroshilov was a rebel:
+    from:  1957-01
+    until: 1957-12
+    never: Voroshilov votes to keep Khrushchev
+  Pervukhin was a rebel:
+    from:  1957-01
+    until: 1957-12
+    never: Pervukhin votes to keep Khrushchev
+  Saburov was a rebel:
+    from:  1957-01
+    until: 1957-12
+    never: Saburov votes to keep Khrushchev
+  Mikoyan backed Khrushchev:
+    from:  1957-01
+    until: 1957-12
+    never: Mikoyan votes to remove Khrushchev
+  no newcomer voted against Khrushchev:
     from:  1957-01
     until: 1957-12
     never: a newcomer to Presidium votes to remove Khrushchev
-  Malenkov, Molotov and Kaganovich revolted and fell together in June 1957:
-    in: 1957-06
-    happens:
-      [Presidium votes to remove Khrushchev, Malenkov leaves Presidium, Molotov leaves Presidium, Kaganovich leaves Presidium]
-  Kozlov backed Khrushchev, and joined the Presidium in 1957:
-    from:    1957-01
-    until:   1957-12
-    happens: [Kozlov follows Khrushchev, Kozlov sits in Presidium]
-  the losers stayed in the party until the 1960s:
-    never: [Malenkov is expelled, Molotov is expelled, Kaganovich is expelled, Bulganin is expelled]
+  Zhukov had the committee's members flown in:
+    in:      1957-06
+    happens: something that is not simulated
+  Malenkov fell in June 1957:
+    in:      1957-06
+    happens: Malenkov leaves Presidium
+  Molotov fell in June 1957:
+    in:      1957-06
+    happens: Molotov leaves Presidium
+  Kaganovich fell in June 1957:
+    in:      1957-06
+    happens: Kaganovich leaves Presidium
+  Kozlov backed Khrushchev in 1957:
+    in:      1957-06
+    happens: Kozlov follows Khrushchev
+  Kozlov joined the Presidium in June 1957:
+    in:      1957-06
+    happens: Kozlov enters Presidium
+  Khrushchev had Zhukov removed in October 1957:
+    in:      1957-10
+    happens: something that is not simulated
+  Malenkov was not expelled in the 1950s:
+    never: Malenkov is expelled
+  Molotov was not expelled in the 1950s:
+    never: Molotov is expelled
+  Kaganovich was not expelled in the 1950s:
+    never: Kaganovich is expelled
+  Bulganin was not expelled in the 1950s:
+    never: Bulganin is expelled
   Bulganin stayed premier until March 1958:
-    from:    1958-01
-    until:   1958-06
+    in:      1958-03
     happens: Bulganin leaves Premier
+  Khrushchev became premier in March 1958:
+    in:      1958-03
+    happens: Khrushchev enters Premier

@@ -54,7 +54,7 @@ public sealed class TellFacts : AtTheConsole
         var told = (await Run("tell", "history/bolshevik-party")).Out.Replace('\n', ' ');
 
         Assert.Matches(
-            $"run {closest} .*recorded start.*picked because it has all 10 main scenes.* of [\\d,]+ runs.*Stalin wins \\d+% of runs",
+            $"run {closest} .*recorded start.*picked because it has all 11 main scenes.* of [\\d,]+ runs.*Stalin wins \\d+% of runs",
             told
         );
         Assert.Equal(closest, ClosestRun.Among(new(scenario, scenario.RealSeats, 1922, [0, 1, 2, closest]), default));

@@ -49,15 +49,14 @@ public sealed class TwoSuccessionsFacts : AtTheConsole
     }
 
     [Fact]
-    public void The_run_that_tell_picks_has_the_real_order_and_hides_no_deserter()
+    public void The_run_that_tell_picks_has_the_real_order_and_loyal_supporters()
     {
         var saved = PrecomputedResults.Read("history/bolshevik-party/recorded.yaml")!;
         var run = Histories.Tell(Stalin.With(Stalin.RealSeats), saved.Seed, saved.ClosestRun!.Value);
 
         int[] falls = [Fall("Kamenev"), Fall("Zinoviev"), Fall("Trotsky"), Fall("Bukharin")];
         Assert.Equal(falls.Order(), falls);
-        Assert.Equal(3, ClosestRun.Desertions(run));
-        Assert.Contains(saved.Search!.Departures, one => one.Scene == "Molotov, Voroshilov and Ordzhonikidze never deserted Stalin");
+        Assert.Equal(0, ClosestRun.Desertions(run));
 
         int Fall(string name) =>
             run.Entries.Last(e => e.Kind == TraceKind.Left && e.Organ == Stalin.Question!.Prize && run.Names[e.Person] == name).Turn.Index;

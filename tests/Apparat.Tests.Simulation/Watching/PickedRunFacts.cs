@@ -33,6 +33,7 @@ public sealed class PickedRunFacts : AtTheConsole
             Assert.Matches(line, whole);
         }
         Assert.Matches($"of {Figures.Count(list.Runs)} runs ha(s|ve) that many", told);
+        Assert.Contains(RunPick.Caution, told, StringComparison.Ordinal);
         Assert.Equal(saved.ClosestRun >= list.Runs, told.Contains("came from a longer search", StringComparison.Ordinal));
     }
 
@@ -60,6 +61,7 @@ public sealed class PickedRunFacts : AtTheConsole
             Assert.Contains(scene, corrections[Figures.Month(day)], StringComparison.Ordinal);
             Assert.Contains(scene, (string)view["picked"]!, StringComparison.Ordinal);
         }
+        Assert.Equal(RunPick.Caution, (string)view["scope"]!);
         Assert.Equal([saved.Runs, saved.Runs], view["fates"]!.AsObject().Select(side => (int)side.Value!["runs"]!));
     }
 
@@ -76,6 +78,17 @@ public sealed class PickedRunFacts : AtTheConsole
     [InlineData(Khrushchev, "{from: 1957-01, never: Malenkov votes to remove Khrushchev}", "1957-05")]
     [InlineData(Khrushchev, "{in: 1957-05, happens: Bulganin votes to remove Khrushchev}", "1957-05")]
     [InlineData(Khrushchev, "{from: 1957-01, never: a newcomer to Presidium votes to remove Khrushchev}", "1957-05")]
+    [InlineData(Stalin, "{never: neither Zinoviev nor Kirov leads Leningrad}", "1926-05")]
+    [InlineData(Stalin, "{in: 1925-12, never: Trotsky votes on Kamenev}", "1925-12")]
+    [InlineData(Stalin, "{from: 1929-01, never: Stalin lacks a majority of Politburo}", "")]
+    [InlineData(Khrushchev, "{from: 1957-01, never: Khrushchev lacks a majority of Presidium}", "1957-01")]
+    [InlineData(Khrushchev, "{from: 1957-01, never: [Bulganin votes to keep Khrushchev]}", "1957-05")]
+    [InlineData(Khrushchev, "{from: 1957-01, never: [Molotov votes to keep Khrushchev]}", "")]
+    [InlineData(Khrushchev, "{never: a newcomer sits in Presidium}", "1953-06")]
+    [InlineData(Khrushchev, "{from: 1958-06, happens: Kozlov loses Leningrad}", "1958-04")]
+    [InlineData(Khrushchev, "{in: 1958-03, happens: Khrushchev enters Premier}", "1958-03 1958-04")]
+    [InlineData(Khrushchev, "{in: 1957-02, happens: policy turns to power for the regions}", "1957-02 1958-03")]
+    [InlineData(Khrushchev, "{in: 1957-10, happens: something that is not simulated}", "1957-10")]
     public void A_run_departs_when_something_comes_too_early_too_late_or_wrongly(string name, string scene, string months)
     {
         var scenario = ScenarioFile.Load(name);
@@ -105,14 +118,16 @@ public sealed class PickedRunFacts : AtTheConsole
     [Fact]
     public void Stalins_picture_shows_the_scenes_on_which_the_answer_rests()
     {
-        var (stage, run) = Picture(Stalin, PrecomputedResults.Read(Stalin)!.ClosestRun!.Value);
+        var saved = PrecomputedResults.Read(Stalin)!;
+        var (stage, run) = Picture(Stalin, saved.ClosestRun!.Value);
+        var departures = saved.Search!.Departures;
 
         Assert.Contains("The Party Congress will not hear it", run.Months[At("1924-05")].Event!.Text, StringComparison.Ordinal);
         Assert.Equal(("Kaganovich", "Stalin"), Boss("Ukraine", "1925-12"));
         Assert.Equal(("Zinoviev", "Zinoviev"), Boss("Leningrad", "1925-12"));
-        Assert.Contains("At the congress, Leningrad backs Zinoviev", run.Months[At("1925-12")].Event!.Text, StringComparison.Ordinal);
+        Assert.Contains("At the congress, Leningrad backs Zinoviev.", run.Months[At("1925-12")].Event!.Text, StringComparison.Ordinal);
         Assert.Contains(run.Months[At("1926-01")..], month => month.Event?.Text.Contains("Kirov becomes boss of Leningrad") == true);
-        Assert.Equal(("Kirov", "Stalin"), Boss("Leningrad", "1926-12"));
+        Assert.Equal(("Kirov", "Stalin"), Boss("Leningrad", "1929-06"));
         Assert.Empty(Out("1925-11"));
         Assert.Equal(["Kamenev", "Trotsky", "Zinoviev"], Out("1927-12").Order());
         Assert.Contains(run.Months, month =>
@@ -124,7 +139,9 @@ public sealed class PickedRunFacts : AtTheConsole
         var dots = run.Seats.Where(dot =>
             dot.Person == run.Followed.Person && dot.From <= run.Followed.Voted && run.Followed.Voted <= dot.Until
         );
-        Assert.Equal(["Stalin"], dots.Select(dot => Leader(dot.Follows)).Distinct());
+        Assert.Equal(["Stalin", "Bukharin"], dots.OrderBy(dot => dot.Body).Select(dot => Leader(dot.Follows)));
+        Assert.Contains(new Departure(new(1925, 12, 1), "Kaganovich stayed Stalin's man"), departures);
+        Assert.Contains(new Departure(new(1926, 12, 1), "Kirov got Leningrad in 1926"), departures);
 
         int At(string month) => Array.FindIndex(stage.Months, one => one.Id == month);
 
@@ -152,6 +169,14 @@ public sealed class PickedRunFacts : AtTheConsole
             string.Join(' ', captions.Select(month => month.Event?.Text))
         );
     }
+
+    [Fact]
+    public async Task A_dated_proposal_is_told_with_its_defeat() =>
+        Assert.Contains(
+            "to the regions. February 1957. Khrushchev asks the Presidium to endorse power for the regions, but only 5 of 11 vote for it.",
+            await Say("tell", Khrushchev, "--run", "10234127"),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void Beria_is_out_from_his_arrest_on()

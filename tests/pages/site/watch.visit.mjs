@@ -65,8 +65,10 @@ async function readCards(page, { stage, run }, months) {
       const leader = stage.leaders[seat.follows]?.person;
       assert.ok(text.startsWith(leader === person ? "Leads" : `Follows ${stage.people[leader] ?? "nobody"}`), text);
       const row = vote?.ballots.person.indexOf(person) ?? -1;
-      if (row >= 0 && vote.ballots.yes[row] + vote.ballots.no[row] > 0)
-        assert.ok(text.includes(`voted ${vote.ballots.yes[row] ? "for" : "against"} the motion ${vote.motion}`), text);
+      if (row < 0 || vote.ballots.yes[row] + vote.ballots.no[row] === 0) continue;
+      assert.ok(text.includes(`voted ${vote.ballots.yes[row] ? "for" : "against"} the motion ${vote.motion}`), text);
+      const isAgainstLeader = leader !== person && vote.stands[seat.follows] === (vote.ballots.yes[row] ? -1 : 1);
+      assert.equal(/broke ranks|At that time, followed|Until that month, followed/.test(text), isAgainstLeader, text);
     }
   }
   await page.getByLabel("Seat", { exact: true }).press("Escape");
@@ -81,6 +83,7 @@ async function checkLegible(page, months) {
       await slider(page).fill(String(month));
       const faults = await page.locator(".run-side:visible").evaluate((side) => {
         const texts = [...side.querySelectorAll("text.body-name, text.figure, text.link-word, .real-tally text, .sides text")];
+        texts.push(...[...side.closest(".watch").querySelectorAll(".slider span")].filter((year) => year.checkVisibility()));
         const boxes = texts.map((text) => [text.textContent, text.getBoundingClientRect()]);
         const meet = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0 && Math.abs(a.bottom - b.bottom) < 8;
         const out = side.querySelector(".below-party span");
@@ -135,18 +138,16 @@ await visit(host, async (page, { inspect, settled }) => {
   const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
   console.log(`  the first pair plays after ${(bytes / 1e6).toFixed(3)} MB`);
   assert.ok(bytes <= 600_000 && !host.sent.some(({ path }) => /engine-(?!explanation)/.test(path)));
-  assert.match(await page.locator(".origin").innerText(), /picked because it has all 10 main scenes.* of [\d,]+ runs/);
+  assert.match(await page.locator(".origin").innerText(), /picked because it has all 11 main scenes.* of [\d,]+ runs/);
   assert.match((await page.locator(".many-runs").allInnerTexts()).join(), /wins [\d.]+% of 1,000 runs.*wins [\d.]+% of 1,000 runs/s);
 
   const first = told(stalin);
   await recount(page, 0, first, everyMonth(first));
   await readCards(page, first, [25, 44, 68]);
   await checkLegible(page, congressesAndVotes(first));
-  await slider(page).fill("81");
-  assert.match(
-    await page.locator(".correction").innerText(),
-    /^January 1929, unlike the run .*In reality, .*Rykov and Tomsky stayed until 1930/,
-  );
+  assert.match(await page.locator(".scope-line").innerText(), /where the answer differs, the answer is right/);
+  await slider(page).fill("87");
+  assert.match(await page.locator(".correction").innerText(), /^July 1929, unlike the run .*In reality, Rykov stayed until 1930/);
   await slider(page).fill("43");
   await button(page, "Play").press("ArrowRight");
   await page.waitForURL(/month=1925-12/);

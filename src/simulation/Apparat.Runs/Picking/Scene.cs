@@ -24,6 +24,8 @@ internal interface ISceneView
 
     bool Holds(PersonId person, Seat seat);
 
+    bool IsVacant(Seat seat);
+
     bool AreOpposed(PersonId one, PersonId other);
 
     bool AreAllied(PersonId one, PersonId other);
@@ -33,6 +35,9 @@ internal interface ISceneView
 
     /// <summary>This turn's votes on a removal or a censure, even those that were lost or overturned.</summary>
     IEnumerable<TraceEntry> VotesOnPeople { get; }
+
+    /// <summary>Whether somebody sat in a body as this turn began.</summary>
+    bool SatBefore(PersonId person, OrganId body);
 
     /// <summary>Whether somebody has got a seat in a body since the first day.</summary>
     bool IsNewcomer(PersonId person, OrganId body);

@@ -39,6 +39,8 @@ internal sealed class SceneWatcher(CompiledScenario compiled, Scene[] scenes, Fu
 
     public bool Holds(PersonId person, Seat seat) => _loop.State.Seats.Holder[compiled.Flat(seat)] == person.Index;
 
+    public bool IsVacant(Seat seat) => _loop.State.Seats.Holder[compiled.Flat(seat)] < 0;
+
     public bool AreOpposed(PersonId one, PersonId other) =>
         compiled.IsContender(one.Index) && _loop.State.Blocs.AreOpposed(compiled.HeadNumber(one), compiled.HeadNumber(other));
 
@@ -49,6 +51,12 @@ internal sealed class SceneWatcher(CompiledScenario compiled, Scene[] scenes, Fu
             .State.Journal.Delegations!.Where(sent => sent.Branch == boss.Number)
             .Select(sent => sent.Patron)
             .FirstOrDefault(PersonId.None);
+
+    public bool SatBefore(PersonId person, OrganId body) =>
+        _loop
+            .State.Journal.Trace!.Where(e => e.Kind is TraceKind.Placed or TraceKind.Left && (e.Person, e.Organ) == (person, body))
+            .Select(change => change.Kind == TraceKind.Left)
+            .FirstOrDefault(Now.Sits(person, body));
 
     public bool IsNewcomer(PersonId person, OrganId body) =>
         person.Index >= compiled.People || !compiled.Scenario[person].Holds.Contains(body);
