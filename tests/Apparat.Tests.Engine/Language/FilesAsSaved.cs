@@ -102,6 +102,10 @@ public sealed class FilesAsSaved
         Assert.Equal(4, Read([.. Saved(People, "utf-16"), 0x00, 0xDC]).ShouldSay("APP102").Span.Line);
     }
 
+    [Fact]
+    public void Utf16_needs_its_mark_also_where_few_bytes_are_zero() =>
+        Read(Encoding.Unicode.GetBytes($"name\n{new string('\u0431', 200)}\n")).ShouldSay("APP102");
+
     [Theory]
     [InlineData("utf-16", "")]
     [InlineData("utf-16BE", "")]

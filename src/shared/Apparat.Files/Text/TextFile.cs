@@ -65,7 +65,7 @@ internal static partial class TextFile
         var text = reader.ReadToEnd();
         var isWestern = reader.CurrentEncoding.IsSingleByte;
         // UTF-16 without its mark passes for other text, with a zero beside each letter.
-        if (text.Count('\0') > text.Length / 4)
+        if (IsUtf16WithoutMark(bytes) || text.Count('\0') > text.Length / 4)
             return Refuse(0);
         if (!isWestern)
             return isUtf8 || bytes.EndsWith(reader.CurrentEncoding.GetBytes(text)) ? text : Refuse(text.IndexOf('\uFFFD'));
