@@ -46,7 +46,6 @@ public sealed class RowGrammarLaws
     [Theory]
     [InlineData("amend-needs", "nobody", "members")]
     [InlineData("amend-at", "any", "annual")]
-    [InlineData("remove-of", "all", "members")]
     [InlineData("proxies", "yes", "no")]
     [InlineData("proxies", "at most 5 each", "at most 2 each")]
     public void Of_two_readings_the_higher_hurdle_holds_in_either_order(string id, string lower, string higher)

@@ -91,7 +91,7 @@ public sealed class WholeRulebookFacts
     [InlineData(6, "at most 2 each")]
     [InlineData(7, "14 days")]
     [InlineData(8, "Delivery")]
-    [InlineData(8, "Time before new members vote")]
+    [InlineData(8, "Area Council of at least 60 days votes")]
     [InlineData(8, "Time between regular meetings")]
     [InlineData(12, "Co-opt")]
     [InlineData(27, "It cannot be used at will")]

@@ -67,7 +67,7 @@ internal sealed class AcceptedMatcher(LintedCharter charter)
     }
 
     // FactWording has the same word for a power and for its absence, and for an entrenchment either way.
-    private static string AnswerIn(Row row) => row is GapRow or EntrenchmentRow { IsEntrenched: false } ? "no" : FactWording.Of(row);
+    private static string AnswerIn(Row row) => row is GapRow or EntrenchmentRow { IsEntrenched: false } ? "absent" : FactWording.Of(row);
 
     private static IEnumerable<string[]> SubsetsOf(string[] all) =>
         all is [var first, .. var rest]

@@ -49,7 +49,6 @@ internal static class RowGrammar
             FreeRow { IsFree: false } => 1,
             ConsentRow consent => consent.Bodies.Length,
             // The narrower a right, the higher the hurdle.
-            ScopeRow { Choosers: [_, ..] choosers } => 1.0 / choosers.Length,
             OccasionRow { Kinds: [_, ..] kinds } => 1.0 / kinds.Length,
             ProxyRow { MostHeld: { } most } => 1.0 / most,
             ProxyRow { AreAllowed: false } => int.MaxValue,
