@@ -116,7 +116,7 @@ public sealed class ArchitectureTests
     {
         string[] projects = ["Apparat", "Apparat.Cli", "Apparat.Readers", "Apparat.Reviewing"];
         string[] folders = ["Vocabulary", "Record", "Requests"];
-        string[] files = ["WhatIf.cs", "SeatRecorder.cs", "FittedFacts.cs"];
+        string[] files = ["WhatIf.cs", "FittedFacts.cs"];
 
         Assert.All(Repository.Sources.Where(s => !Between(s.Path, [.. projects, .. folders, .. files])), s =>
             Assert.DoesNotContain("Apparat.Vocabulary", s.Text, StringComparison.Ordinal)

@@ -1,5 +1,3 @@
-using Apparat.Vocabulary;
-
 namespace Apparat.Runs;
 
 /// <summary>Picks the lines of a chronicle that fit on one page, the weightiest first.</summary>
@@ -173,7 +171,7 @@ internal sealed class HighlightPicker(Scenario scenario)
     private bool RejectsTheNews(TraceEntry vote) =>
         vote is { Kind: TraceKind.Voted, Move.Kind: MoveKind.Policy, Value: 0 }
         && scenario.Events.Any(dated =>
-            dated.Happening is OpinionShifts news && news.Issue.Index == vote.Move.Object && scenario.Calendar.At(dated.Date) == vote.Turn
+            dated.Happening is INewsOnAnIssue news && news.Issue.Index == vote.Move.Object && scenario.Calendar.At(dated.Date) == vote.Turn
         );
 
     private bool IsReading(TraceEntry e) => e.Kind == TraceKind.Heard && e.Organ == scenario.Documents[(int)e.Value].Audiences[^1];

@@ -15,7 +15,7 @@ internal enum ShiftDirection
 /// Faction leaders find their own view confirmed, and move as far away from their mean (Lord, Ross and Lepper 1979).
 /// </summary>
 [Sentence("opinion on {issue} shifts {direction}", Example = "opinion on Market or plan shifts up")]
-internal sealed record OpinionShifts(IssueId Issue, ShiftDirection Direction) : Happening
+internal sealed record OpinionShifts(IssueId Issue, ShiftDirection Direction) : Happening, INewsOnAnIssue
 {
     /// <summary>How far opinion moves; an issue runs from -1 to 1.</summary>
     public Parameter Distance { get; init; } =
