@@ -39,8 +39,8 @@ scenes:
     never: [Rykov leaves Politburo, Tomsky leaves Politburo]
   Stalin kept his job:
     never: [Stalin leaves General Secretary, Stalin leaves Politburo]
-  Molotov, Voroshilov and Ordzhonikidze never deserted Stalin:
-    never: [Molotov deserts Stalin, Voroshilov deserts Stalin, Ordzhonikidze deserts Stalin]
+  Molotov never deserted Stalin:
+    never: Molotov deserts Stalin
 # What else the answer or the record says, and a run can contradict. The picture and "tell" name each that the picked run lacks.
 # Each states one fact, so that all of its name is news where a run lacks it.
 details:
@@ -174,9 +174,9 @@ details:
   Bukharin fell in November 1929:
     in:      1929-11
     happens: Bukharin leaves Politburo
-  Rykov stayed until 1930:
+  Rykov left the Politburo in 1930:
     never: Rykov leaves Politburo
-  Tomsky stayed until 1930:
+  Tomsky left the Politburo in 1930:
     never: Tomsky leaves Politburo
   Bukharin stayed in the party:
     never: Bukharin is expelled

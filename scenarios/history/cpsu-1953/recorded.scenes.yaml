@@ -49,7 +49,7 @@ details:
     never: Voroshilov leaves Presidium
   Mikoyan kept his seat:
     never: Mikoyan leaves Presidium
-  the regional reform passed in February 1957:
+  the party approved the regional reform in February 1957:
     in:      1957-02
     happens: policy turns to power for the regions
   the revolt came only in June 1957:

@@ -147,7 +147,7 @@ await visit(host, async (page, { inspect, settled }) => {
   await checkLegible(page, congressesAndVotes(first));
   assert.match(await page.locator(".scope-line").innerText(), /where the answer differs, the answer is right/);
   await slider(page).fill("87");
-  assert.match(await page.locator(".correction").innerText(), /^July 1929, unlike the run .*In reality, Rykov stayed until 1930/);
+  assert.match(await page.locator(".correction").innerText(), /^July 1929, unlike the run .*In reality, Rykov left the Politburo in 1930/);
   await slider(page).fill("43");
   await button(page, "Play").press("ArrowRight");
   await page.waitForURL(/month=1925-12/);
