@@ -59,7 +59,7 @@ public sealed class PickedRunFacts : AtTheConsole
         foreach (var (day, scene) in saved.Search.Departures)
         {
             Assert.Contains(scene, corrections[Figures.Month(day)], StringComparison.Ordinal);
-            Assert.Contains(scene, (string)view["picked"]!, StringComparison.Ordinal);
+            Assert.Contains(scene, (string)view["lacks"]!, StringComparison.Ordinal);
         }
         Assert.Equal(RunPick.Caution, (string)view["scope"]!);
         Assert.Equal([saved.Runs, saved.Runs], view["fates"]!.AsObject().Select(side => (int)side.Value!["runs"]!));

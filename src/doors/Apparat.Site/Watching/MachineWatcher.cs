@@ -78,7 +78,8 @@ internal sealed class MachineWatcher(Machine machine, GameStoryFile story)
             pick is not null ? RunPick.Caution
                 : scenario is { Record.Tenures.IsEmpty: true, Question.Scope: var scope } ? string.Join(' ', scope)
                 : "",
-            pick is null ? "" : $"The unchanged run was picked {pick.Why} {pick.Lacks}".TrimEnd(),
+            pick is null ? "" : $"The unchanged run was picked {pick.Why}",
+            pick?.Lacks ?? "",
             [.. (pick?.Departures ?? []).GroupBy(one => machine.MonthOf(one.Day)).Select(Correction)],
             Pair(first, run),
             runs.Where(version => version.Value.Fates.Length > 0)

@@ -1253,6 +1253,7 @@ export interface WatchView {
   basis: string;
   scope: string;
   picked: string;
+  lacks: string;
   corrections: RealEvent[];
   pair: RunPair;
   fates: Record<string, RunTally>;

@@ -95,6 +95,12 @@ export function Watch({ view, player, change, from, left, right, tallies, origin
       </div>
       <Key view={view} hasFaces={!!layout?.bands.at(-1)!.hasFaces} followed={left?.followed?.person} />
       {hasFirstStart && origin && <p class="origin">{origin}</p>}
+      {corrections.length > 0 && (
+        <details class="departures">
+          <summary>All the real facts that this run lacks</summary>
+          <p>{view.lacks}</p>
+        </details>
+      )}
       {children}
       <p class="small-print">
         Both sides get the same rolls of the dice. One run proves nothing
@@ -141,7 +147,8 @@ function Controls({ view: { stage, real, scope }, player, from, corrections, unc
   const years = [...stage.months.entries()].filter(([, { id }]) => id.endsWith("-01"));
   const every = Math.ceil(years.length / 8);
   const happened = real.findLast((event) => event.month <= month);
-  const correction = corrections.findLast((event) => event.month <= month);
+  // The first month has the line that explains the picture.
+  const correction = month > 0 ? corrections.findLast((event) => event.month <= month) : undefined;
   const lastNews = Math.max(happened?.month ?? -1, correction?.month ?? -1);
   return (
     <div class="controls">
