@@ -47,7 +47,8 @@ internal sealed record Proposal(
     {
         ArgumentOutOfRangeException.ThrowIfZero(proposed.Count);
         var versions = new ProposalReader(programs, progress, cancel).Read(current, proposed);
-        var (before, after) = (ImportedDocument.Of(versions.Current), ImportedDocument.Of(versions.Proposed));
+        var before = ImportedDocument.Of(versions.Current);
+        var after = ImportedDocument.Of(UnchangedSentences.Share(versions.Current, versions.Proposed));
         return new(
             before,
             after,

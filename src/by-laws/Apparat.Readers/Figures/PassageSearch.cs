@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Apparat.Readers;
 
 /// <summary>Ranks the sentences of a document by BM25 (Robertson and Zaragoza 2009), with subjects as further words.</summary>
@@ -22,6 +24,9 @@ internal sealed class PassageSearch
     private readonly HashSet<string>[] _headings;
     private readonly double _meanLength;
     private readonly Dictionary<string, int> _uses;
+
+    // The questions on each meeting and each decision have mostly the same keys.
+    private readonly ConcurrentDictionary<string, (int Index, double Count)[]> _counts = new();
 
     public PassageSearch(RuleSentence[] all)
     {
@@ -54,12 +59,9 @@ internal sealed class PassageSearch
         {
             var weight =
                 Rarity(key) * (IsSubject(key) ? OfSubject : 1) * (asked.Contains(key) || inquiry.Asking.Length == 0 ? 1 : OfBackground);
-            for (var index = 0; index < _all.Length; index++)
-            {
-                var count = Count(key, index);
+            foreach (var (index, count) in _counts.GetOrAdd(key, CountsOf))
                 scores[index] +=
                     weight * count / (count + (Saturation * (1 - LengthEffect + (LengthEffect * _own[index].Count / _meanLength))));
-            }
         }
         // A line of the table of contents has all the right words and says nothing.
         foreach (var line in _fragments)
@@ -109,6 +111,9 @@ internal sealed class PassageSearch
 
     public static IEnumerable<string> KeysOf(string[] stems, IEnumerable<Subject> subjects) =>
         stems.Where(IsTelling).Select(stem => stem[..Math.Min(stem.Length, KeyLength)]).Concat(subjects.Select(subject => KeyOf(subject)));
+
+    private (int Index, double Count)[] CountsOf(string key) =>
+        [.. _all.Select(sentence => (sentence.Index, Count: Count(key, sentence.Index))).Where(one => one.Count > 0)];
 
     private double Count(string key, int index) =>
         (_own[index].Contains(key) ? 1 : 0)
