@@ -64,7 +64,11 @@ internal sealed class DocumentFolder
         // A document remembers the learned reader's answers. A new one forgets those that earlier weights gave.
         T? Make(string file, TextWriter own) =>
             _read.GetOrAdd(file, Read, own) is { } read
-                ? make(Path.GetFileNameWithoutExtension(file), new(read.Document, read.Reading, read.Sentences, read.ProposedLaw), own)
+                ? make(
+                    Path.GetFileNameWithoutExtension(file),
+                    new(read.Document, read.Reading, read.Sentences, read.ProposedLaw, new(read.Sources)),
+                    own
+                )
                 : null;
     }
 

@@ -19,7 +19,16 @@ internal static class Import
         IDocumentPrograms? programs = null,
         IProgress<double>? progress = null,
         CancellationToken cancel = default
-    ) => ReadRules(ImportedDocument.Of(DocumentReader.ReadAll(files, programs, progress, cancel: cancel)), cancel);
+    ) => ReadRules(ReadEnglish(files, programs, progress, cancel), cancel);
+
+    /// <summary>Reads only the sentences, for <see cref="ReadRules"/>.</summary>
+    /// <exception cref="DocumentException">A file cannot be read, or is not in English.</exception>
+    internal static ImportedDocument ReadEnglish(
+        IReadOnlyList<DocumentSource> files,
+        IDocumentPrograms? programs,
+        IProgress<double>? progress,
+        CancellationToken cancel
+    ) => ImportedDocument.Of(DocumentReader.ReadAll(files, programs, progress, cancel: cancel));
 
     /// <summary>A usable scenario. A reading that it cannot take leaves its sentence open, with the reason.</summary>
     /// <exception cref="ScenarioException">A choice cannot be used, such as a law that does not exist.</exception>

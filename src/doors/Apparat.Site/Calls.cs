@@ -17,6 +17,7 @@ namespace Apparat.Site;
 [JsonDerivedType(typeof(VoteReasonsCall), "voters")]
 [JsonDerivedType(typeof(DraftedScenarioCall), "draft")]
 [JsonDerivedType(typeof(ReadCall), "read")]
+[JsonDerivedType(typeof(FirstClausesCall), "firstClauses")]
 [JsonDerivedType(typeof(CheckCall), "check")]
 [JsonDerivedType(typeof(EditSavedAnswersCall), "answers")]
 [JsonDerivedType(typeof(AskCall), "ask")]
@@ -41,6 +42,7 @@ internal closed record Call;
 /// <remarks>Those that are listed here need neither the game nor the simulation, which browsers download later: see page/build.mjs.</remarks>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "call")]
 [JsonDerivedType(typeof(ReadCall), "read")]
+[JsonDerivedType(typeof(FirstClausesCall), "firstClauses")]
 [JsonDerivedType(typeof(CheckCall), "check")]
 [JsonDerivedType(typeof(EditSavedAnswersCall), "answers")]
 [JsonDerivedType(typeof(AskCall), "ask")]
@@ -66,6 +68,10 @@ internal sealed record DraftedScenarioCall(SentDocument Document, VisitorImportC
 
 /// <summary>Only take the text out of the document, for the calls that follow. The reply is empty.</summary>
 internal sealed record ReadCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today)
+    : DocumentCall(Document, Choices, Today);
+
+/// <summary>Find the clauses to show while the document is reviewed.</summary>
+internal sealed record FirstClausesCall(SentDocument Document, VisitorImportChoices Choices, DateOnly Today)
     : DocumentCall(Document, Choices, Today);
 
 /// <summary>Read the document and review it.</summary>
@@ -127,6 +133,8 @@ internal sealed record VisitorImportChoices(
 /// <summary>The answer to a <see cref="DocumentCall"/>. Each such call loads all its types.</summary>
 internal record DocumentCallReply
 {
+    public FirstClauses? FirstClauses { get; init; }
+
     public CheckView? Check { get; init; }
 
     public SavedAnswersFileView? Answers { get; init; }

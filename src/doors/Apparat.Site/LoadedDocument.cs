@@ -17,6 +17,8 @@ internal sealed class LoadedDocument(ImportedDocument document)
 
     public DocumentCallReply Answer(DocumentCall call, CancellationToken cancel)
     {
+        if (call is FirstClausesCall)
+            return new() { FirstClauses = NeedsBuiltInReader(call) ? FirstClauses.Of(document, cancel) : FirstClauses.None };
         var byLaws = Open(call, cancel);
         if (call is AskCall asked)
             return new()
@@ -58,9 +60,11 @@ internal sealed class LoadedDocument(ImportedDocument document)
             );
     }
 
+    private bool NeedsBuiltInReader(DocumentCall call) => ByLawDocument.NeedsBuiltInReader(document, call.Choices.Answers ?? "");
+
     // A sketch in which no rule is found opens an empty ring.
     private ImportedDocument ReadFor(DocumentCall call, CancellationToken cancel) =>
-        ByLawDocument.NeedsBuiltInReader(document, call.Choices.Answers ?? "")
+        NeedsBuiltInReader(call)
             ? _withRules ??= SketchView.IsOne(document) ? SketchView.Read(document, cancel) : Import.ReadRules(document, cancel)
             : document;
 

@@ -37,7 +37,7 @@ public sealed class ArrowLaws : AtTheConsole
     {
         var (ring, cancel) = (Ring([.. Tiers[..MostTiers], "board"], new(1)), TestContext.Current.CancellationToken);
 
-        var text = Import.ReadSentences([JottedRules.AsDocument(ring)], null, null, cancel).ReadLinks(null, cancel);
+        var text = Import.ReadSentences([JottedRules.AsDocument(ring)], null, null, cancel).Links.Read(null, cancel);
 
         Assert.Equal(MostTiers + 2, text.Choices.Count);
     }

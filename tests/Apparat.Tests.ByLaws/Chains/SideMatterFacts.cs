@@ -49,6 +49,6 @@ public sealed class SideMatterFacts
                 + "No candidate shall be put before the meeting for a place on the board unless the Appointments Panel has first seen fit to let that name go forward."
         );
 
-        Assert.Contains(1, byLaws.Draft.Source.FindUnread(TestContext.Current.CancellationToken).Indices);
+        Assert.Contains(1, byLaws.Draft.Source.Links.FindUnread(TestContext.Current.CancellationToken).Indices);
     }
 }

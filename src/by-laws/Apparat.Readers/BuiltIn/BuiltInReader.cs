@@ -27,7 +27,12 @@ internal sealed class BuiltInReader : IRuleSource
         var (names, scopes) = (head.Reading.Names, _document.ReadBodies(head.Reading.Names, cancel));
         (_passages, _details) = (new(_document), new(_document.Reading.Bodies, names));
         var naming = new RowNames(scopes.Register.Linked, names, index => _passages[index].Excerpt);
-        var statements = new StatementReader(scopes.Register, naming, _passages, isAllRead: !_document.FindUnread(cancel).DoubtsChoosers);
+        var statements = new StatementReader(
+            scopes.Register,
+            naming,
+            _passages,
+            isAllRead: !_document.Links.FindUnread(cancel).DoubtsChoosers
+        );
         _learned = new(_document, head.Reading, _passages);
         _bodies = new(_document, scopes, _passages);
         _tenure = new(_document, scopes, naming, _passages, cancel);

@@ -19,7 +19,7 @@ internal sealed class ChainReader : IWitness
         var linked = new Chain(new(new LinkRows(text, naming).Write(), []));
         Clauses = new(text, new(document.Sources, text, new(document.Reading.Bodies, names)), linked);
         (_passages, _elections) = (passages, new(register, linked.Board, passages));
-        var weighed = new ChainWeighingStep(linked, Clauses, naming, document.FindUnread(cancel)).Weigh();
+        var weighed = new ChainWeighingStep(linked, Clauses, naming, document.Links.FindUnread(cancel)).Weigh();
         var rows = new UnreadAppointerFinder(document.Sources, text, naming).AddTo([.. WithoutStrayElection(weighed, linked)]);
         rows = rows.AddRange(DoubtsFromAppointers(new(new(rows, [])), AppointerClause.AllIn(document.Sources, text), passages));
         _rows = [.. rows.Select(row => row is BodyRow body && BodyIds.IsMain(body.Id) ? body with { Name = names.Of(body.Id) } : row)];

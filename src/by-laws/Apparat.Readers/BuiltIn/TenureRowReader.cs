@@ -10,7 +10,7 @@ internal sealed class TenureRowReader : IWitness
 
     public TenureRowReader(ImportedDocument document, BodyScopes scopes, RowNames naming, PassageIndex passages, CancellationToken cancel)
     {
-        var (register, isFullyParsed) = (scopes.Register, !document.FindUnread(cancel).DoubtsChoosers);
+        var (register, isFullyParsed) = (scopes.Register, !document.Links.FindUnread(cancel).DoubtsChoosers);
         (_passages, _text) = (passages, isFullyParsed ? WithTerms(document.Sources, register, cancel) : register.Text);
         _chair = _text.Find(register.Names.Chair);
         _tenure = new(_text, isFullyParsed, IdOf, ImpliedAt, sentence => passages[sentence.Index].Excerpt);

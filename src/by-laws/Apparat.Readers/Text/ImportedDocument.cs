@@ -7,11 +7,13 @@ namespace Apparat.Readers;
 /// <param name="Reading">Its bodies and readings.</param>
 /// <param name="Sentences">Its sentences in order.</param>
 /// <param name="ProposedLaw">The law that it points to, if any.</param>
+/// <param name="Links">Who chooses whom in it.</param>
 internal sealed record ImportedDocument(
     Document Document,
     DocumentReading Reading,
     ImmutableArray<ImportedSentence> Sentences,
-    LawProposal? ProposedLaw
+    LawProposal? ProposedLaw,
+    DocumentLinks Links
 )
 {
     private const int KeyLength = 16;
@@ -19,30 +21,15 @@ internal sealed record ImportedDocument(
 
     private readonly ConcurrentDictionary<string, LearnedReading> _questions = new();
 
-    private readonly ConcurrentDictionary<string, ResolvedText> _links = new();
-
     private readonly ConcurrentDictionary<RoleNames, BodyScopes> _scopes = new();
-    private List<FoundClause>? _bearing;
-    private UnreadClauses? _unread;
 
     /// <summary>The learned reader's answers, with the names that it finds or with given ones. Each set of names is read once.</summary>
     internal LearnedReading ReadQuestions(RoleNames? names, CancellationToken cancel) =>
         _questions.GetOrAdd($"{names}", _ => QuestionReader.Read(Sources, Reading, names, cancel));
 
-    /// <summary>The sentences that bear on who chooses whom.</summary>
-    internal List<FoundClause> FindClauses(CancellationToken cancel) => _bearing ??= ClauseFinder.Find(Sources, cancel);
-
-    /// <summary>Those sentences by the reader of links, with the governing body that it finds or with a given one.</summary>
-    internal ResolvedText ReadLinks(string? board, CancellationToken cancel) =>
-        _links.GetOrAdd(board ?? "", _ =>
-            board is not null && ReadLinks(null, cancel) is { HasBoard: true } found && found.Find(board) == found.Board
-                ? found
-                : LinkReader.Read(Sources, FindClauses(cancel).Select(clause => clause.Index), board, cancel)
-        );
-
     /// <summary>Who is who, unless somebody has said so.</summary>
     internal RoleNames FindRoles(CancellationToken cancel) =>
-        ReadLinks(null, cancel).AssignRoles(ReadQuestions(null, cancel), isAllRead: !FindUnread(cancel).DoubtsChoosers);
+        Links.Read(null, cancel).AssignRoles(ReadQuestions(null, cancel), isAllRead: !Links.FindUnread(cancel).DoubtsChoosers);
 
     /// <summary>Whether a name stands in it. "Officers" and the like may also be what Apparat calls a body that has none.</summary>
     internal bool HasName(string name) =>
@@ -54,13 +41,10 @@ internal sealed record ImportedDocument(
     internal BodyScopes ReadBodies(RoleNames names, CancellationToken cancel) =>
         _scopes.GetOrAdd(names, _ =>
             new(
-                new(Sources, Document.Title, ReadLinks(names.Board, cancel), names, new(Reading.Bodies, names), cancel),
+                new(Sources, Document.Title, Links.Read(names.Board, cancel), names, new(Reading.Bodies, names), cancel),
                 [.. Sentences.Where(s => !s.Clause.IsNote)]
             )
         );
-
-    /// <summary>Those of them that this reader may not have understood.</summary>
-    internal UnreadClauses FindUnread(CancellationToken cancel) => _unread ??= new(ReadLinks(null, cancel), FindClauses(cancel));
 
     /// <summary>
     /// Whether it has a rule or a heading on amendments, and somebody whom that is for. Standing orders may only set a quorum, a majority
@@ -76,7 +60,7 @@ internal sealed record ImportedDocument(
             )
         )
         || Sentences.Any(s => SetsFigure(s.Tokens))
-        || (ReadLinks(null, cancel).HasRules && FindUnread(cancel) is { DoubtsChoosers: false } or { Involved: [_] });
+        || (Links.Read(null, cancel).HasRules && Links.FindUnread(cancel) is { DoubtsChoosers: false } or { Involved: [_] });
 
     private static bool SetsFigure(Token[] words) =>
         words.Any(word => word.Period is not null) && words.Has("notice") && words.Has("meeting")
@@ -84,7 +68,7 @@ internal sealed record ImportedDocument(
             && words.Any(word => word.Count is { } count && (words.Has("quorum") || (count.Amount.IsShare && words.Has("vote"))));
 
     /// <summary>The sentences that are rules, as the readers take them.</summary>
-    internal List<SourceSentence> Sources => SourcesOf([.. Sentences.Where(s => !s.Clause.IsNote).Select(s => (s.Clause, s.Sentence))]);
+    internal List<SourceSentence> Sources => Links.Sentences;
 
     /// <summary>Where a sentence stands. Formats for code know only lines, so in a PDF the page stands for the line.</summary>
     public SourceSpan PlaceOf(ImportedSentence sentence) =>
@@ -117,7 +101,10 @@ internal sealed record ImportedDocument(
             .. headings.Prepend(document.Title).Select(ParsedText.Of),
             .. rules.Select(s => ParsedText.Join(s.Sentence.LeadIn?.Text, s.Sentence.Text)),
         ]);
-        return new(document, new([], [], [.. rules.Select(_ => aside)]), [.. sentences], law) { HasBuiltInReading = false };
+        return new(document, new([], [], [.. rules.Select(_ => aside)]), [.. sentences], law, new(SourcesOf(rules)))
+        {
+            HasBuiltInReading = false,
+        };
     }
 
     /// <summary>The document as the built-in reader takes it. This is the slow step.</summary>
@@ -135,7 +122,7 @@ internal sealed record ImportedDocument(
         var read = rules
             .Zip(reading.Sentences, (s, own) => s with { Reading = own, AddsTo = own.AddsTo is { } first ? rules[first].Id : null })
             .ToDictionary(s => s.Id);
-        return new(Document, reading, [.. Sentences.Select(s => read.GetValueOrDefault(s.Id, s))], ProposedLaw)
+        return new(Document, reading, [.. Sentences.Select(s => read.GetValueOrDefault(s.Id, s))], ProposedLaw, Links)
         {
             HasBuiltInReading = false,
         };

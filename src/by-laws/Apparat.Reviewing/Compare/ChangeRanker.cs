@@ -43,7 +43,7 @@ internal sealed class ChangeRanker(ImportedDocument before, ImportedDocument aft
     {
         var rules = document.Sentences.RemoveAll(sentence => sentence.Clause.IsNote);
         // The finder lets through almost any short sentence that names an office.
-        var found = document.FindClauses(cancel).Select(clause => rules[clause.Index]);
+        var found = document.Links.FindClauses(cancel).Select(clause => rules[clause.Index]);
         return [.. found.Where(sentence => sentence.WithLeadIn.Find(PhraseList.Topics).Overlaps(Choosing)).Select(Id)];
     }
 }

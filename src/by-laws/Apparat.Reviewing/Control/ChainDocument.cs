@@ -16,7 +16,7 @@ internal sealed class ChainDocument(DocumentRules document, CancellationToken ca
 
     public bool IsLearned => Unread is { DoubtsChoosers: true };
 
-    private UnreadClauses? Unread => document.Page.Clauses is null ? null : document.Source.FindUnread(cancel);
+    private UnreadClauses? Unread => document.Page.Clauses is null ? null : document.Source.Links.FindUnread(cancel);
 
     private ResolvedText? Text => document.Page.Clauses?.Scores.Text;
 

@@ -17,6 +17,11 @@ internal sealed class ClauseScores(ResolvedText text, double[][] scores)
 
     public ResolvedText Text => text;
 
+    /// <param name="text">The bearing sentences.</param>
+    /// <param name="signs">Describes them.</param>
+    public static ClauseScores Of(ResolvedText text, ClauseFeatures signs) =>
+        new(text, [.. text.Sentences.Select(sentence => ClauseModel.Shipped.Ranking.Scores(signs.Of(sentence)))]);
+
     public static ClauseAnswer[] AnswersOn(ClauseTopic topic) =>
         topic switch
         {

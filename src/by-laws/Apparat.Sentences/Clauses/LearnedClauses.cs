@@ -12,7 +12,7 @@ internal sealed class LearnedClauses
     /// <param name="linked">The chain by the reader of links alone.</param>
     public LearnedClauses(ResolvedText text, ClauseFeatures signs, Chain linked)
     {
-        Scores = new(text, [.. text.Sentences.Select(sentence => _model.Ranking.Scores(signs.Of(sentence)))]);
+        Scores = ClauseScores.Of(text, signs);
         _features = new(Scores, linked);
         _chances = Enum.GetValues<ClauseTopic>()
             .Except([ClauseTopic.Seats])

@@ -19,6 +19,8 @@ internal sealed class Terminal
         NewLine = "\n",
     };
 
+    private int _passingRows;
+
     /// <summary>For JSON Lines.</summary>
     public static readonly JsonSerializerOptions OneLine = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -109,7 +111,26 @@ internal sealed class Terminal
 
     public void DataLine(string text = "") => Data(text + "\n");
 
-    public void Say(string text) => Error.Write((ErrorIsScreen ? Broken(Clean(text)) : Clean(text)) + "\n");
+    public void Say(string text)
+    {
+        WipePassing();
+        Error.Write((ErrorIsScreen ? Broken(Clean(text)) : Clean(text)) + "\n");
+    }
+
+    /// <summary>Shows some rows until they are wiped, as the next message does. Only for a terminal that <see cref="Moves"/>.</summary>
+    public void SayInPassing(IReadOnlyList<string> rows)
+    {
+        // With wrapping switched off, each takes one row of the screen, however wide its letters are.
+        Error.Write($"\r\e[K\e[?7l{string.Concat(rows.Select(row => Clean(row).ReplaceLineEndings(" ") + "\n"))}\e[?7h");
+        _passingRows += rows.Count;
+    }
+
+    public void WipePassing()
+    {
+        if (_passingRows > 0)
+            Error.Write($"\r\e[{_passingRows}A\e[J");
+        _passingRows = 0;
+    }
 
     /// <summary>Text without control codes, with which a name in a file could move the cursor or rewrite what stands above.</summary>
     public static string Clean(string text) => text.Any(IsControl) ? string.Concat(text.Where(c => !IsControl(c))) : text;

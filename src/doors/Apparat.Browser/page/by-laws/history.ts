@@ -68,6 +68,14 @@ export async function reviewOf(version: Version, watch: Watch): Promise<Review> 
   return kept?.day === today() ? kept : { view: await ask("check", version, {}, watch), day: today() };
 }
 
+/** The same for a document that the visitor has not seen yet. Its first clauses are shown while the rest is read. */
+export async function firstReviewOf(version: Version, watch: Watch): Promise<Review> {
+  if (keptReview(version)) return reviewOf(version, watch);
+  const found = await ask("firstClauses", version, {}, watch);
+  watch.progress({ isLoading: false, done: 0, found });
+  return reviewOf(version, { ...watch, progress: (now) => watch.progress({ ...now, found }) });
+}
+
 export function saveReviewed(id: string, history: History, review: Review) {
   keepReview(id, history.version, review);
   return saveHistory(id, history, review.view.title);

@@ -6,7 +6,7 @@ import { kindOf, takeFiles } from "../organisation/intake";
 import { indexOf, notHere } from "../organisation/organisation";
 import { useStore } from "../organisation/store";
 import type { Task } from "../shell/task";
-import { historyOf, keepReview, keptReview, keyOf, reviewOf, saveReviewed, type History, type Review } from "./history";
+import { firstReviewOf, historyOf, keepReview, keptReview, keyOf, reviewOf, saveReviewed, type History, type Review } from "./history";
 import { hasChoices, setAsideRefused } from "./refused";
 import { answersIn, exampleVersion, isAnswers } from "./sources";
 import { withAnswer, withChoices } from "./trial";
@@ -107,7 +107,7 @@ export function useSession(id: string | undefined, task: Task) {
       const version = historyOf(id)?.version ?? exampleVersion(id);
       if (!version) throw new Error(notHere);
       try {
-        const review = keepReview(id, version, await reviewOf(version, watch));
+        const review = keepReview(id, version, await firstReviewOf(version, watch));
         if (!historyOf(id)) saveReviewed(id, { undo: [], version, redo: [] }, review);
         open(id);
       } catch (failure) {

@@ -15,6 +15,7 @@ export type Call =
   | ({ call: "voters" } & VoteReasonsCall)
   | ({ call: "draft" } & DraftedScenarioCall)
   | ({ call: "read" } & ReadCall)
+  | ({ call: "firstClauses" } & FirstClausesCall)
   | ({ call: "check" } & CheckCall)
   | ({ call: "answers" } & EditSavedAnswersCall)
   | ({ call: "ask" } & AskCall)
@@ -54,6 +55,7 @@ export interface Reply {
   recount?: RecountView;
   seats?: SeatsView;
   fileKind?: FileKind;
+  firstClauses?: FirstClauses;
   check?: CheckView;
   answers?: SavedAnswersFileView;
   ask?: AskView;
@@ -127,6 +129,12 @@ export interface DraftedScenarioCall {
 }
 
 export interface ReadCall {
+  document: SentDocument;
+  choices: VisitorImportChoices;
+  today: string;
+}
+
+export interface FirstClausesCall {
   document: SentDocument;
   choices: VisitorImportChoices;
   today: string;
@@ -404,6 +412,11 @@ export interface SeatsView {
 }
 
 export type FileKind = "Other" | "Meeting" | "ListOfMembers" | "Attendance";
+
+export interface FirstClauses {
+  heading: string;
+  clauses: Excerpt[];
+}
 
 export interface CheckView {
   title: string;
@@ -910,6 +923,14 @@ export interface ListTableView {
   otherLists: string[];
 }
 
+export interface Excerpt {
+  id: string;
+  citation: string;
+  quote: string;
+  heading: string;
+  place: string;
+}
+
 export interface RulesView {
   names: NamesView;
   sections: RulesSheetSectionView[];
@@ -1410,14 +1431,6 @@ export interface ChainAnswer {
   asked: ControlQuestion[];
   invitation: string;
   text: string;
-}
-
-export interface Excerpt {
-  id: string;
-  citation: string;
-  quote: string;
-  heading: string;
-  place: string;
 }
 
 export interface MendedChain {

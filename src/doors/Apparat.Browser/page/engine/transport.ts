@@ -1,7 +1,11 @@
+import type { FirstClauses } from "./calls";
+
 /** How far a call has come. `done` runs from 0 to 1. */
 export interface Progress {
   isLoading: boolean;
   done: number;
+  /** What can be shown meanwhile. */
+  found?: FirstClauses;
 }
 
 /** Lets a caller follow a call and cancel it. */

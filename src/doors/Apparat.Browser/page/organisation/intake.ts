@@ -1,5 +1,5 @@
 // One way in for every file: by-laws with their answers, lists, votes, meetings and saved copies.
-import { historyOf, keptReview, reviewOf, saveReviewed, type Review } from "../by-laws/history";
+import { firstReviewOf, historyOf, keptReview, reviewOf, saveReviewed, type Review } from "../by-laws/history";
 import { noChoices, versionOf } from "../by-laws/sources";
 import { withChoices } from "../by-laws/trial";
 import { mostBytes } from "../engine/calls";
@@ -89,7 +89,7 @@ async function isPastedTable(file: File) {
 
 async function addByLaws(id: string | undefined, files: File[], watch: Watch): Promise<Address> {
   const version = await versionOf(files, noChoices, watch);
-  const review = await reviewOf(version, watch);
+  const review = await firstReviewOf(version, watch);
   const page = address().page === "meeting" ? "meeting" : undefined;
   const isAwaited = isOwn(id) && !hasByLaws(id);
   const alike = isAwaited ? undefined : await organisationLike(review, id, watch);

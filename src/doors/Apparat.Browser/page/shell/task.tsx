@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { excerpts } from "../by-laws/Quote";
 import type { Progress, Watch } from "../engine/transport";
 
 const mostMinutes = 5;
@@ -67,6 +68,12 @@ export function TaskStatus({ task: { running, problem, cancel, dismiss }, onEnd 
   return (
     <>
       <div role="status">
+        {!!running?.found?.clauses.length && (
+          <section class="notice first-clauses" tabIndex={0} aria-label="Found so far">
+            <h2>{running.found.heading}</h2>
+            {excerpts(running.found.clauses)}
+          </section>
+        )}
         {running && (
           <div class="notice working">
             <span>{running.isLoading ? "Loading Apparat" : running.label}…</span>

@@ -8,6 +8,7 @@ internal sealed class DocumentLoader(Terminal terminal)
     public const string Formats = ".docx, .doc, .odt, .rtf, .pdf, .html, .md, .rst, .tex, .txt";
 
     private const string Pasted = "by-laws.txt";
+    private const int Width = 112;
     private const int MostMinutes = 3;
     private const long MostMemory = 2L << 30;
 
@@ -15,6 +16,9 @@ internal sealed class DocumentLoader(Terminal terminal)
 
     /// <summary>Whether a language model is about to read the document, which may then be in any language.</summary>
     public bool IsForModel { get; init; }
+
+    /// <summary>Whether the clauses on who chooses the governing body are on the screen while the rest is read.</summary>
+    public bool ShowsFirstClauses { get; init; }
 
     public static string FolderFor(string file) => ImportFolder.NameFor(NameOf(file));
 
@@ -72,7 +76,9 @@ internal sealed class DocumentLoader(Terminal terminal)
 
     /// <summary>Reads files as one set of rules. Each is named by its path from the folder of the first.</summary>
     public ImportedDocument Read(string[] files, CancellationToken cancel) =>
-        Read<ImportedDocument>(files, Pasted, IsForModel || ByLawDocument.HasSavedReply(files[0]) ? AsSentences : AsRules, cancel);
+        IsForModel || ByLawDocument.HasSavedReply(files[0]) ? Read(files, Pasted, AsSentences, cancel)
+        : ShowsFirstClauses ? ReadFirstClausesFirst(Sources(files), cancel)
+        : Read(Sources(files), cancel);
 
     public ImportedDocument Read(LintTarget set, CancellationToken cancel) =>
         set.Words is { } words ? Read([JottedRules.AsDocument(words)], cancel) : Read(set.Files, cancel);
@@ -98,6 +104,17 @@ internal sealed class DocumentLoader(Terminal terminal)
                 new DocumentSource(file == ScenarioFile.StandardInput ? pasted : Path.GetRelativePath(home, file).Replace('\\', '/'), bytes)
             ),
         ];
+    }
+
+    private ImportedDocument ReadFirstClausesFirst(DocumentSource[] sources, CancellationToken cancel)
+    {
+        var sentences = Watched(
+            sources,
+            (_, progress, stop) => Import.ReadEnglish(sources, new ExternalConverters(), progress, stop),
+            cancel
+        );
+        terminal.SayInPassing(Watched(sources, (_, _, stop) => FirstClauses.Of(sentences, stop), cancel).Rows(terminal.Fit(Width)));
+        return Watched(sources, (_, _, stop) => Import.ReadRules(sentences, stop), cancel);
     }
 
     private static ImportedDocument AsSentences(DocumentSource[] sources, IProgress<double> progress, CancellationToken cancel) =>

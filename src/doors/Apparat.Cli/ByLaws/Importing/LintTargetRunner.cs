@@ -25,6 +25,8 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
 
     public bool HasModel { get; init; }
 
+    public bool ShowsFirstClauses { get; init; }
+
     public bool WantsMotions { get; init; }
 
     public List<LintedCharter> Charters { get; } = [];
@@ -123,7 +125,8 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
 
     private LintedCharter Document(LintTarget set)
     {
-        var document = new DocumentLoader(terminal) { IsForModel = HasModel && !set.IsFound }.Read(set, cancel);
+        var loader = new DocumentLoader(terminal) { IsForModel = HasModel && !set.IsFound, ShowsFirstClauses = ShowsFirstClauses };
+        var document = loader.Read(set, cancel);
         if (
             IsGuess(set)
             && !ByLawDocument.HasSavedReply(set.Files[0])
@@ -134,7 +137,7 @@ internal sealed class LintTargetRunner(Terminal terminal, LintSettingsResolver s
                 $"{Lint.PathOf(set.Files[0])} has too few rules to be by-laws. Name it to check it anyway."
             );
         var earlier = set.EarlierImportOf(document);
-        var draft = ReadByModel(new DocumentLoader(terminal).Open(document, set, Options with { Today = today }, cancel)).Draft;
+        var draft = ReadByModel(loader.Open(document, set, Options with { Today = today }, cancel)).Draft;
         terminal.SayAll(
             draft.Notices.Except(draft.Scenario.Unread).Where(notice => !notice.EndsWith(DocumentChange.Repair, StringComparison.Ordinal))
         );

@@ -182,6 +182,7 @@ internal sealed class LintCommand(Terminal terminal)
             Changed = changed,
             HasModel = _model.Options.Model(parse) is not null,
             ReadByModel = byLaws => _model.Read(byLaws, parse, cancel),
+            ShowsFirstClauses = terminal.Moves && targets is [{ IsFound: false }],
             WantsMotions = IsGiven(parse, _motions) || outputs.Exists(output => output.Kind == "json"),
         };
         if (WantsPapers(parse))
@@ -192,6 +193,7 @@ internal sealed class LintCommand(Terminal terminal)
             linter.PassOver(left, $"{Lint.PathOf(left)} {reason}");
         linter.NotChecked.AddRange(deleted);
         linter.Run(targets);
+        terminal.WipePassing();
         linter.NotChecked.AddRange(changed?.Unseen ?? []);
 
         var foundNothing = linter.Charters.Count + linter.Unread.Count == 0;
