@@ -12,7 +12,7 @@ const here = fileURLToPath(new URL(".", import.meta.url));
 const scriptBytes = 400_000;
 // What reviewing a plain text does without. Every other file is in the part "core". engine/parts.ts says when each is loaded.
 const laterParts = {
-  pdf: /^UglyToad\.|^Tabula\.|^System\.Security\./,
+  pdf: /^UglyToad\.|^Tabula\./,
   formats:
     /^ADRaffy\.|^AngleSharp|^ExcelDataReader|^System\.(Collections\.(NonGeneric|Specialized)|ComponentModel\.(Primitives|TypeConverter)|Data|Net|Linq\.Expressions|Private\.Xml|Text\.Encoding\.CodePages)\./,
   history:
