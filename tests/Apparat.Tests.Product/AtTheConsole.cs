@@ -108,7 +108,7 @@ public abstract class AtTheConsole : IDisposable
     /// <summary>Runs a command as a process of its own, for what belongs to a process: its working folder and its variables.</summary>
     internal Task<Said> RunApart(string folder, string[] args, params (string Name, string Value)[] variables)
     {
-        var start = new ProcessStartInfo("dotnet", [typeof(CommandLineRunner).Assembly.Location, .. args])
+        var start = new ProcessStartInfo("dotnet", [OtherPrograms.ApparatDll, .. args])
         {
             WorkingDirectory = Path(folder),
             Environment = { ["APPARAT_STORE"] = Path("store"), ["APPARAT_LLM"] = "none" },

@@ -6,6 +6,10 @@ namespace Apparat.Tests;
 /// <summary>What a test needs besides the .NET SDK. Without it the test is skipped by name; under <c>./test --strict</c> it fails.</summary>
 internal static class OtherPrograms
 {
+    /// <summary>The program for a process of its own. CI names an installed one, which starts in half the time.</summary>
+    public static string ApparatDll { get; } =
+        Environment.GetEnvironmentVariable("APPARAT_INSTALLED") ?? Path.Combine(AppContext.BaseDirectory, "Apparat.Cli.dll");
+
     public static void Require(bool isThere, string whatIsMissing)
     {
         if (Environment.GetEnvironmentVariable("APPARAT_STRICT") == "1")

@@ -225,7 +225,7 @@ public sealed class AnswersFileFacts : AtTheConsole
         {
             Write("by-laws.answers.yaml", before);
             File.Delete(Lock());
-            var program = System.IO.Path.Combine(AppContext.BaseDirectory, "Apparat.Cli.dll");
+            var program = OtherPrograms.ApparatDll;
             using var process = Process.Start(
                 new ProcessStartInfo("dotnet", [program, "rules", Document, "--confirm", "expelled_by"])
                 {

@@ -11,7 +11,7 @@ public sealed class AssistantFacts
     [Fact]
     [Trait("Speed", "Slow")]
     public Task The_protocols_own_client_can_use_every_tool() =>
-        OtherPrograms.RunScript("assistants/server.test.mjs", Path.Combine(AppContext.BaseDirectory, "Apparat.Cli.dll"));
+        OtherPrograms.RunScript("assistants/server.test.mjs", OtherPrograms.ApparatDll);
 
     [Fact]
     public async Task A_client_reads_a_document_in_the_folder_and_gets_the_kept_replies()
@@ -21,7 +21,7 @@ public sealed class AssistantFacts
             new()
             {
                 Command = "dotnet",
-                Arguments = [typeof(McpCommand).Assembly.Location, "mcp", folder],
+                Arguments = [OtherPrograms.ApparatDll, "mcp", folder],
                 ShutdownTimeout = TimeSpan.Zero,
             }
         );

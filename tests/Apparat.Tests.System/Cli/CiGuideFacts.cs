@@ -422,7 +422,7 @@ public sealed class CiGuideFacts : AtTheConsole
                 WorkingDirectory = Path(folder),
                 Environment =
                 {
-                    ["PROGRAM"] = typeof(CommandLineRunner).Assembly.Location,
+                    ["PROGRAM"] = OtherPrograms.ApparatDll,
                     ["PATH"] = $"{Path("apparat")}:{Environment.GetEnvironmentVariable("PATH")}",
                     ["RUNNER_TEMP"] = Path("."),
                     ["APPARAT_STORE"] = Path("store"),

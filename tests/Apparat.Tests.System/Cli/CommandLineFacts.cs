@@ -433,7 +433,7 @@ public sealed class CommandLineFacts : AtTheConsole
             WorkingDirectory = Path("."),
             Environment = { ["APPARAT_STORE"] = Path("store") },
         };
-        start.ArgumentList.Add(System.IO.Path.Combine(AppContext.BaseDirectory, "Apparat.Cli.dll"));
+        start.ArgumentList.Add(OtherPrograms.ApparatDll);
         foreach (var arg in args)
             start.ArgumentList.Add(arg);
         using var process = System.Diagnostics.Process.Start(start)!;

@@ -25,7 +25,7 @@ public sealed class CompletionFacts : AtTheConsole
     public async Task The_script_for_bash_completes()
     {
         var script = (await Run("completion", "bash")).Out;
-        var program = System.IO.Path.Combine(AppContext.BaseDirectory, "Apparat.Cli.dll");
+        var program = OtherPrograms.ApparatDll;
         var typed =
             $"apparat() {{ dotnet '{program}' \"$@\"; }}\n{script}\nCOMP_LINE='apparat compl and more' COMP_POINT=13 COMP_WORDS=(apparat compl) COMP_CWORD=1\n_apparat\necho \"${{COMPREPLY[*]}}\"";
 

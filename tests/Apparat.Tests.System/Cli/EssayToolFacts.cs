@@ -16,7 +16,7 @@ public sealed class EssayToolFacts : AtTheConsole
             new()
             {
                 Command = "dotnet",
-                Arguments = [typeof(McpCommand).Assembly.Location, "mcp", Path("")],
+                Arguments = [OtherPrograms.ApparatDll, "mcp", Path("")],
                 ShutdownTimeout = TimeSpan.Zero,
             }
         );

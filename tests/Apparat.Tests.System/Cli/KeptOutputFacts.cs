@@ -166,7 +166,7 @@ public sealed class KeptOutputFacts : AtTheConsole
     // A page under its usual name goes to the current folder, which only a process of its own can have.
     private Task<Said> Start(string[] words, params string[] under)
     {
-        string[] line = [.. under, "dotnet", typeof(CommandLineRunner).Assembly.Location, .. words];
+        string[] line = [.. under, "dotnet", OtherPrograms.ApparatDll, .. words];
         return OtherPrograms.Run(
             new ProcessStartInfo(line[0], line[1..]) { WorkingDirectory = Path("."), Environment = { ["APPARAT_STORE"] = Path("store") } }
         );

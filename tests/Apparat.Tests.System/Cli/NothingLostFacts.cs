@@ -275,7 +275,7 @@ public sealed class NothingLostFacts : AtTheConsole
 
     private Process Program(string first, params string[] args)
     {
-        var program = System.IO.Path.Combine(AppContext.BaseDirectory, "Apparat.Cli.dll");
+        var program = OtherPrograms.ApparatDll;
         // Tests started in the background would pass on that Ctrl-C is ignored.
         var listening = OperatingSystem.IsLinux() ? "env --default-signal=INT" : "";
         var start = new ProcessStartInfo("/bin/sh", ["-c", $"{first} {listening} dotnet \"$0\" \"$@\"", program, .. args])

@@ -181,7 +181,7 @@ public sealed class OneFigureFacts : AtTheConsole
 
     private async Task<double[]> OfTheAssistantsTool()
     {
-        string[] arguments = [typeof(McpCommand).Assembly.Location, "mcp", Path(".")];
+        string[] arguments = [OtherPrograms.ApparatDll, "mcp", Path(".")];
         await using var client = await McpClient.CreateAsync(
             new StdioClientTransport(
                 new()

@@ -1,8 +1,8 @@
 // Questions in words and as forms.
 import assert from "node:assert/strict";
-import { onWebHost, rowingClub, visit } from "./visitor.mjs";
+import { onWebHostWithQuickEngine, rowingClub, visit } from "./visitor.mjs";
 
-await visit(await onWebHost(), async (page, { press, drop, findings, inspect }) => {
+await visit(await onWebHostWithQuickEngine(), async (page, { press, drop, findings, inspect }) => {
   const answer = page.locator(".ask .answer");
   await drop("club.md", rowingClub);
   await findings();

@@ -1,8 +1,8 @@
 // From a PDF with a closed slate to its ring, on a phone and by keyboard.
 import assert from "node:assert/strict";
-import { onWebHost, projectFile, visit } from "./visitor.mjs";
+import { onWebHostWithQuickEngine, projectFile, visit } from "./visitor.mjs";
 
-await visit(await onWebHost(), async (page, { drop, settled, inspect }) => {
+await visit(await onWebHostWithQuickEngine(), async (page, { drop, settled, inspect }) => {
   const focused = page.locator(":focus");
   const question = (name) => page.getByRole("group", { name });
 

@@ -1,6 +1,6 @@
 // A proposal is compared from the home page: as a resolution, and as a whole text that was opened first.
 import assert from "node:assert/strict";
-import { onWebHost, visit } from "./visitor.mjs";
+import { onWebHostWithQuickEngine, visit } from "./visitor.mjs";
 
 const current = `Rules of the Weir Rowers
 
@@ -16,7 +16,7 @@ const current = `Rules of the Weir Rowers
 `;
 const markup = "<img src=x onerror=alert(1)>";
 
-const host = await onWebHost();
+const host = await onWebHostWithQuickEngine();
 await visit(host, async (page, { press, drop, settled, download, inspect }) => {
   async function shown() {
     await page.locator(".comparison, [role=alert]").first().waitFor();

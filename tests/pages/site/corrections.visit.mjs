@@ -1,11 +1,11 @@
 // A secretary corrects herself: a name, amended by-laws, the head count, the list at the door and the candidates.
 import assert from "node:assert/strict";
-import { projectFile, underApparatOpen, visit } from "./visitor.mjs";
+import { projectFile, underSharedProgram, visit } from "./visitor.mjs";
 
 const rules = projectFile("tests/Cases/meeting/rules.md").toString();
 const listOf = (...rows) => ["Name,Present,Guest", ...rows].join("\n");
 
-await visit(await underApparatOpen(), async (page, { confirmRule, press, drop, follow, settled, findings, download, inspect }) => {
+await visit(await underSharedProgram(), async (page, { confirmRule, press, drop, follow, settled, findings, download, inspect }) => {
   const field = (label) => page.getByLabel(label, { exact: true });
   const shows = (text) => page.getByText(text).first().waitFor();
   const calm = () => page.locator(".meeting > [aria-busy=false]").waitFor().then(settled);

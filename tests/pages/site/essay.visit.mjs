@@ -1,7 +1,7 @@
 // A pupil pastes an essay, drops another, prints the result, and brings in a language model's reply.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { onWebHost, projectFile, stopwatch, underApparatOpen, visit } from "./visitor.mjs";
+import { onWebHostWithQuickEngine, projectFile, stopwatch, underSharedProgram, visit } from "./visitor.mjs";
 
 const essay = projectFile("tests/Cases/essay.txt").toString();
 const sentences = projectFile("tests/Cases/essay-sentences.tsv")
@@ -9,7 +9,7 @@ const sentences = projectFile("tests/Cases/essay-sentences.tsv")
   .match(/(?<=\t).*/g);
 const long = [...sentences, ...sentences, ...sentences].join("\n\n").split(" ").slice(0, 1500).join(" ");
 
-await visit(await onWebHost(), async (page, { press, drop, settled, inspect, printedPages }) => {
+await visit(await onWebHostWithQuickEngine(), async (page, { press, drop, settled, inspect, printedPages }) => {
   const timed = await stopwatch(page);
   const summary = (text) => page.locator(".essay-summary", { hasText: text }).waitFor();
   const editor = page.locator(".essay-input textarea");
@@ -90,7 +90,7 @@ await visit(await onWebHost(), async (page, { press, drop, settled, inspect, pri
 });
 
 // After a failure, the same question is asked again, in both boxes.
-const program = await underApparatOpen();
+const program = await underSharedProgram();
 await visit(program, async (page, { press }) => {
   for (const [part, label, button] of [
     ["", "Put a question to the record", "Find facts"],

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { apparat, folder, onWebHost, visit } from "./visitor.mjs";
+import { apparat, folder, onWebHostWithQuickEngine, visit } from "./visitor.mjs";
 
 const isOnFirstScreen = (element) => element.getBoundingClientRect().bottom <= innerHeight;
 const readable = (page) =>
@@ -71,7 +71,7 @@ await visit({ address: pathToFileURL(join(folder, "bolshevik-party.html")).href,
   await page.getByText("The fact that counts most against it").waitFor();
 });
 
-const host = await onWebHost();
+const host = await onWebHostWithQuickEngine();
 await visit(host, async (page, { press, inspect, printedPages, kept }) => {
   const text = (selector) => page.locator(selector).first().textContent();
   const shown = (words) => page.getByText(words).first().waitFor();

@@ -1,6 +1,6 @@
 // Every form of the site is filled in, and mostly not sent. Each entry is there after the browser is killed, and in a saved copy.
 import assert from "node:assert/strict";
-import { underApparatOpen, visitUntilKilled } from "./visitor.mjs";
+import { underSharedProgram, visitUntilKilled } from "./visitor.mjs";
 
 const rules = `# Bylaws of the Kiln Guild
 
@@ -15,7 +15,7 @@ const unfinished = "The president appoints some directors. The members elect the
 const board = "Name,Appointed by,Term ends\nAda Fenn,Imrie,2044-06-30\nBo Garth,Holt,2041-06-30\nCy Lowe,Holt,2042-06-30\n";
 const votes = "Motion,Date,Ann,Bob,Dee\nSell the hall,2023-06-12,Yes,No,Yes\nAudit the mayor,2023-07-10,No,Yes,No\n";
 
-const program = await underApparatOpen();
+const program = await underSharedProgram();
 
 /** Each form with the steps that open it, and its entries by their labels. */
 function formsOf(page, { press, findings, rules: turnToRules }, { guild, sketch, open }) {
@@ -178,5 +178,3 @@ await visitUntilKilled(program, async (page, visitor) => {
   }
   await findEveryEntry(page, visitor, ids);
 });
-
-await program.stop();

@@ -1,7 +1,7 @@
 // A pupil plays offline and by keyboard, in WebAssembly. The link then gives the same ending under `apparat open`,
 // where a class, two friends and a club secretary play too.
 import assert from "node:assert/strict";
-import { onWebHost, projectFile, underApparatOpen, visit } from "./visitor.mjs";
+import { onWebHost, projectFile, underSharedProgram, visit } from "./visitor.mjs";
 
 const linkOf = (page) => Object.fromEntries(new URLSearchParams(new URL(page.url()).hash.slice(1)));
 const fixLuck = (page) => page.evaluate(() => void (Math.random = () => 0.5));
@@ -62,7 +62,7 @@ await visit({ ...host, address: `${host.address}#page=play` }, async (page, { pr
   await page.getByText("Should the congress hear it?").waitFor();
 });
 
-const program = await underApparatOpen();
+const program = await underSharedProgram();
 await visit({ ...program, address: program.address + link }, async (page, { press, inspect }) => {
   const open = (rest) => page.goto(`${program.address}#page=play${rest}`);
   assert.deepEqual(await endingOf(page), ending);

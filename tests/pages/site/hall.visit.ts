@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { deflateSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { button, card, chapters, heading, made, post } from "./player.ts";
-import { apparat, onWebHost, projectFile, visit, type visitorOf } from "./visitor.mjs";
+import { apparat, onWebHostWithQuickEngine, projectFile, visit, type visitorOf } from "./visitor.mjs";
 
 type Visitor = ReturnType<typeof visitorOf>;
 
@@ -26,7 +26,7 @@ async function assertInView(page: Page) {
   }
 }
 
-const host = await onWebHost();
+const host = await onWebHostWithQuickEngine();
 await visit(host, async (page: Page, { inspect, download }: Visitor) => {
   // The engine is held back for two chapters.
   const { promise: isAllowed, resolve: letEngineLoad } = Promise.withResolvers<void>();

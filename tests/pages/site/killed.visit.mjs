@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { strFromU8, unzipSync } from "fflate";
-import { apparat, folder, onWebHost, projectFile, visit, visitUntilKilled } from "./visitor.mjs";
+import { apparat, folder, onWebHostWithQuickEngine, projectFile, visit, visitUntilKilled } from "./visitor.mjs";
 
-const host = await onWebHost();
+const host = await onWebHostWithQuickEngine();
 const textOf = (word) => strFromU8(unzipSync(word)["word/document.xml"]);
 let copy, minutes;
 

@@ -1,7 +1,7 @@
 // A secretary's meeting: a motion from the review, deadlines, a list at the door, motions, elections, an objection and the minutes.
 import assert from "node:assert/strict";
 import ICAL from "ical.js";
-import { rowingClub, underApparatOpen, visit } from "./visitor.mjs";
+import { rowingClub, underSharedProgram, visit } from "./visitor.mjs";
 
 const gardens = `# Rules of the Canal Gardens
 
@@ -23,7 +23,7 @@ by: panel [4]
 vote: 3/4 of present [4]
 END`;
 
-await visit(await underApparatOpen(), async (page, { confirmRule, press, drop, settled, download, inspect, follow, printedPages }) => {
+await visit(await underSharedProgram(), async (page, { confirmRule, press, drop, settled, download, inspect, follow, printedPages }) => {
   const shows = (text) => page.locator(".meeting-result, .recorded", { hasText: text }).first().waitFor();
   const fill = (label, value) => page.getByLabel(label, { exact: true }).fill(value);
   const atHand = page.locator(".at-hand");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { apparat, folder, onWebHost, visit } from "./visitor.mjs";
+import { apparat, folder, onWebHostWithQuickEngine, visit } from "./visitor.mjs";
 
 const trust = `# Rules of the Millpond Arts Trust
 
@@ -15,7 +15,7 @@ const trust = `# Rules of the Millpond Arts Trust
 `;
 writeFileSync(join(folder, "trust.md"), trust);
 
-await visit(await onWebHost(), async (page, { drop, press, settled, findings, rules, inspect }) => {
+await visit(await onWebHostWithQuickEngine(), async (page, { drop, press, settled, findings, rules, inspect }) => {
   await drop("trust.md", trust);
   await findings();
   assert.match(await page.locator(".board-seats summary").textContent(), /Is it right that the Chair appoints 5 of the 9 seats/);

@@ -17,7 +17,8 @@ await visit(host, async (page, { drop, rules, press, kept }) => {
   assert.deepEqual(parts(), ["core"]);
   const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
   console.log(`  a first visit with a Markdown file: ${(bytes / 1e6).toFixed(3)} MB`);
-  assert.ok(bytes <= 8_000_000);
+  // The site of a release is partly compiled, and may be larger.
+  assert.ok(bytes <= 1e6 * Number(process.env.MOST_MEGABYTES ?? 8));
 
   // Its name does not show that this file needs the reader of HTML.
   const address = page.url();

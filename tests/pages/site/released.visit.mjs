@@ -1,7 +1,7 @@
 // A visitor comes back with what earlier versions gave them: a document saved in the browser, and links to games.
 import assert from "node:assert/strict";
 import { strFromU8, unzipSync } from "fflate";
-import { onWebHost, projectFile, visit } from "./visitor.mjs";
+import { onWebHostWithQuickEngine, projectFile, visit } from "./visitor.mjs";
 
 const released = (name) => projectFile(`tests/Apparat.Tests.System/Released/files/${name}`).toString();
 const saved = JSON.parse(released("0.2.0/browser-document.json"));
@@ -25,7 +25,7 @@ function store([works, text]) {
 // A link holds the option of each dilemma, and the run decides against whom it goes.
 const withoutCast = (move) => (move.includes(" You chose ") ? move.replace(/Zinoviev|Kamenev/g, "a rival") : move);
 
-const host = await onWebHost();
+const host = await onWebHostWithQuickEngine();
 // This page has the site's origin, but runs none of its code.
 await visit({ ...host, address: `${host.address}other.html` }, async (page, { press, findings, drop, follow, download }) => {
   await page.evaluate(store, [[saved.work, withAnswers], released("choir-amended.md")]);

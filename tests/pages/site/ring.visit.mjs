@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { apparat, folder, onWebHost, visit } from "./visitor.mjs";
+import { apparat, folder, onWebHostWithQuickEngine, visit } from "./visitor.mjs";
 
 const rules = "The chair appoints the board. The board elects the chair.";
 const circle = "There is a circle: the Chair chooses the people who choose the Chair.";
 const marked = "<b>A&B</b>";
 
-await visit(await onWebHost(), async (page, { follow, press, settled, download, inspect, printedPages }) => {
+await visit(await onWebHostWithQuickEngine(), async (page, { follow, press, settled, download, inspect, printedPages }) => {
   const arrow = (name) => page.locator(".ring").getByRole("button", { name });
   const focused = page.locator(":focus");
 

@@ -1,7 +1,7 @@
 // A trustee drops a list on the home page, tries a remedy, saves the answer, pastes another list, and moves through a court's past.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { onWebHost, visit } from "./visitor.mjs";
+import { onWebHostWithQuickEngine, visit } from "./visitor.mjs";
 
 const board = `Name,Appointed by,Term ends
 Ada Fenn,Imrie,2044-06-30
@@ -10,7 +10,7 @@ Bo Garth,Imrie,2045-06-30
 Di Marsh,Holt,2042-06-30
 Ed Nash,Members,2043-06-30`;
 
-await visit(await onWebHost(), async (page, { press, drop, settled, inspect, download }) => {
+await visit(await onWebHostWithQuickEngine(), async (page, { press, drop, settled, inspect, download }) => {
   const shows = (place, text) => page.locator(place, { hasText: text }).waitFor();
 
   await drop("board.csv", board);

@@ -1,8 +1,8 @@
 // Everything that the page offers, from a web host: read, correct, show, fix, undo, compare, come back offline, clear.
 import assert from "node:assert/strict";
-import { onWebHost, rowingClub, visit } from "./visitor.mjs";
+import { onWebHostWithQuickEngine, rowingClub, visit } from "./visitor.mjs";
 
-const host = await onWebHost();
+const host = await onWebHostWithQuickEngine();
 await visit(host, async (page, { follow, fromOverview, press, settled, drop, findings, settleAll, download, inspect }) => {
   await follow("Could it happen to us?");
   await inspect("start");

@@ -1,14 +1,14 @@
 // A sketch: its ring runs, a term is changed at its arrow, the ring is broken, and its link opens in a clean browser.
 import assert from "node:assert/strict";
 import { deflateSync } from "node:zlib";
-import { onWebHost, visit, visitorOf } from "./visitor.mjs";
+import { onWebHostWithQuickEngine, visit, visitorOf } from "./visitor.mjs";
 
 // Made by the first version that had links. It must open for good.
 const firstFormat =
   "1.eJyrVipJrShRslJKzkjMLFLQtVNIyk8sSgExwCJKOkqJecXlqUXFQDVp-UW5iSVWCkYxeTF5RaU5qcVWMXkKUB1FqSWZRalgAQUFiB6wSph8cWYVuqwFQrYktSgXTdZEoTI1sag4Jg_oBpBmoAuqa2sBMLA6RQ";
 const marked = "<img src=x onerror=alert(1)>";
 
-const host = await onWebHost();
+const host = await onWebHostWithQuickEngine();
 await visit(host, async (page, { press, settled, inspect }) => {
   const [years, year] = [page.locator(".years"), page.locator(".year-controls output")];
   const filled = () => page.locator(".rings [data-year]:not(.later)").count();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { apparat, confirmedAnswers, folder, underApparatOpen, visit, type visitorOf } from "./visitor.mjs";
+import { apparat, confirmedAnswers, folder, underSharedProgram, visit, type visitorOf } from "./visitor.mjs";
 
 const rules = `# Bylaws of the Mill Lane Singers
 
@@ -198,4 +198,4 @@ async function holdMeeting(seed: number, page: Page, visitor: ReturnType<typeof 
 }
 
 for (let seed = 1; seed <= Number(process.env.APPARAT_LAWS ?? 1); seed++)
-  await visit(await underApparatOpen(), (page: Page, visitor: ReturnType<typeof visitorOf>) => holdMeeting(seed, page, visitor));
+  await visit(await underSharedProgram(), (page: Page, visitor: ReturnType<typeof visitorOf>) => holdMeeting(seed, page, visitor));

@@ -79,7 +79,46 @@ export async function underApparatOpen(...options) {
   process.on("exit", () => server.kill());
   const [printed] = await Promise.race([once(server.stdout, "data"), ended]);
   assert.match(`${printed}`, /^http:\/\/127\.0\.0\.1:/);
-  return { address: `${printed}`.trim(), stop: () => server.kill() && ended };
+  // A visit may end without stopping it.
+  server.unref();
+  server.stdout.unref();
+  function stop() {
+    server.ref();
+    return server.kill() && ended;
+  }
+  return { address: `${printed}`.trim(), stop };
+}
+
+/** The same with the program that serves all visits of a test run, and so has compiled itself already. */
+export const underSharedProgram = async () => ({ address: (process.env.APPARAT_SERVED ??= (await underApparatOpen()).address), stop() {} });
+
+/** The site on a web host, with that program in the place of its slow WebAssembly. engines.visit.ts checks that both answer alike. */
+export async function onWebHostWithQuickEngine() {
+  const [host, engine] = await Promise.all([onWebHost(), underSharedProgram()]);
+  return { ...host, engine };
+}
+
+/** Sends a call to a running program, and gives its reply. Both are JSON. */
+export async function replyOf({ address }, call) {
+  const response = await fetch(`${address}call`, { method: "POST", body: call, headers: { Origin: new URL(address).origin } });
+  return (await response.text()).trim().split("\n").at(-1);
+}
+
+async function replaceEngine(context, engine) {
+  await context.exposeFunction("replyOfProgram", (call) => replyOf(engine, call));
+  await context.addInitScript(() => {
+    window.Worker = class extends Worker {
+      #isEngine = false;
+
+      // The engine's worker starts .NET with its first message, which holds its own script.
+      postMessage(data, ...options) {
+        this.#isEngine ||= !!data["worker.js"];
+        if (!this.#isEngine) super.postMessage(data, ...options);
+        else if (typeof data === "string")
+          window.replyOfProgram(data).then((data) => this.dispatchEvent(new MessageEvent("message", { data })));
+      }
+    };
+  });
 }
 
 /** Opens the site and takes some steps. Any console error, cookie or request to somewhere else fails the visit. */
@@ -88,6 +127,7 @@ export async function visit(host, steps) {
   try {
     const context = await browser.newContext({ viewport: { width: 1280, height: 860 }, reducedMotion: "reduce" });
     context.setDefaultTimeout(180_000);
+    if (host.engine) await replaceEngine(context, host.engine);
     const faults = [];
     const home = host.home ?? new URL(".", host.address).href;
     context.on("console", (m) => ["error", "warning"].includes(m.type()) && faults.push(`${m.text()} ${m.location().url}`));
@@ -111,6 +151,7 @@ export async function visitUntilKilled(host, steps) {
   const context = await chromium.launchPersistentContext(join(folder, "profile"), { ...launching, viewport: { width: 390, height: 740 } });
   context.setDefaultTimeout(180_000);
   try {
+    if (host.engine) await replaceEngine(context, host.engine);
     const page = await context.newPage();
     await page.goto(host.address);
     await steps(page, visitorOf(page));

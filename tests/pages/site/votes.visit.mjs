@@ -1,8 +1,8 @@
 // A journalist drops a workbook of votes, explains its codes, says who appointed whom, and opens the example.
 import assert from "node:assert/strict";
-import { onWebHost, projectFile, visit } from "./visitor.mjs";
+import { onWebHostWithQuickEngine, projectFile, visit } from "./visitor.mjs";
 
-await visit(await onWebHost(), async (page, { press, drop, settled, inspect, download }) => {
+await visit(await onWebHostWithQuickEngine(), async (page, { press, drop, settled, inspect, download }) => {
   const verdict = (text) => page.locator(".verdict", { hasText: text }).waitFor();
   await page.getByRole("link", { name: "count seats" }).click();
   await page.getByRole("link", { name: "Recount votes" }).click();

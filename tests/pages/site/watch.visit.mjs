@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { apparat, folder, onWebHost, visit } from "./visitor.mjs";
+import { apparat, folder, onWebHostWithQuickEngine, visit } from "./visitor.mjs";
 
 const screens = [
   { width: 1280, height: 800 },
@@ -119,7 +119,7 @@ for (const name of ["governance/self-perpetuating-board", "history/cpsu-1953"]) 
 }
 
 const stalin = "history/bolshevik-party";
-const host = await onWebHost();
+const host = await onWebHostWithQuickEngine();
 await visit(host, async (page, { inspect, settled }) => {
   // The engine's files are held back until the first pair has played.
   let letEngineLoad;

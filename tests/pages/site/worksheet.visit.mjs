@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
-import { apparat, folder, onWebHost, visit } from "./visitor.mjs";
+import { apparat, folder, onWebHostWithQuickEngine, visit } from "./visitor.mjs";
 
 const rules = `# Bylaws of the Kiln Guild
 
@@ -33,7 +33,7 @@ These Bylaws may be amended by a majority of the Board.
 `;
 const marked = "<img src=x onerror=alert(1)>";
 
-await visit(await onWebHost(), async (page, { follow, press, settled, drop, findings, download, inspect }) => {
+await visit(await onWebHostWithQuickEngine(), async (page, { follow, press, settled, drop, findings, download, inspect }) => {
   const drafted = async () => {
     await page.locator(".worksheet[aria-busy=false]").waitFor();
     await settled();
