@@ -8,7 +8,7 @@ declare module "dotnet" {
     create(): Promise<Runtime>;
   }
   export interface LibraryInitializer {
-    onRuntimeConfigLoaded(config: { resources: { assembly: { name: string }[] } }): void;
+    onRuntimeConfigLoaded(config: { resources: Partial<Record<"assembly" | "coreAssembly", { name: string }[]>> }): void;
   }
   interface Runtime {
     getAssemblyExports(assembly: string): Promise<{ Apparat: { Browser: { Exports: Exports } } }>;

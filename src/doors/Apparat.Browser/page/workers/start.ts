@@ -6,7 +6,10 @@ const optimiseLess = { MONO_INTERPRETER_OPTIONS: "-ssa" };
 /** Starts .NET from the files of the engine's core. */
 export async function start(files: Record<string, Blob>, lacks: (library: string) => void): Promise<Exports> {
   const onlyTheCore: LibraryInitializer = {
-    onRuntimeConfigLoaded: ({ resources }) => (resources.assembly = resources.assembly.filter(({ name }) => name in files)),
+    // Where some are compiled ahead, .NET lists every library as "coreAssembly".
+    onRuntimeConfigLoaded({ resources }) {
+      for (const list of ["assembly", "coreAssembly"] as const) resources[list] = resources[list]?.filter(({ name }) => name in files);
+    },
   };
   const runtime = await dotnet
     .withEnvironmentVariables(optimiseLess)
