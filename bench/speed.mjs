@@ -27,6 +27,7 @@ const inputs = {
   "eight.yaml": charter(8, (i) => [...Array(8).keys()].filter((other) => other !== i)),
   "ring.yaml": charter(44, (i) => [(i + 1) % 44]),
   "rules.md": twentyPages(),
+  "proposal.md": twentyPages().replace("The Committee may expel a member", "The Chair may expel a member"),
   "door.csv": `name,present\n${lines(10_000, (i) => `Owner ${i},${i % 2 ? "yes" : "no"}`)}`,
   "board.csv": `Name,Appointed by,Term ends\n${lines(5_000, (i) => `Member ${i},Chair ${i % 3},${2030 + (i % 9)}-06-30`)}`,
   "essay.txt": lines(100, (i) => `Stalin used his office to place ${i + 2} allies before he defeated Trotsky in 1927.\n`),
@@ -40,6 +41,8 @@ const jobs = [
   { command: "lint rules.md --fail-on never" },
   { command: "rules rules.md" },
   { command: 'ask rules.md "How do we amend?"' },
+  { command: "control rules.md" },
+  { command: "compare rules.md proposal.md" },
   { command: "import rules.md --out out --no-questions" },
   { command: "meeting rules.md --list door.csv" },
   {
@@ -50,6 +53,9 @@ const jobs = [
   { command: "amend ring.yaml", times: 3, isCompared: false },
   { command: "seats board.csv" },
   { command: `explain ${flagship}` },
+  { command: "explain governance/self-perpetuating-board", times: 3 },
+  { command: "decided governance/self-perpetuating-board", times: 3 },
+  { command: "play stalin --json", isCompared: false },
   { command: `tell ${flagship}` },
   { command: `cards ${flagship}`, times: 3, isCompared: false },
   { command: `claims ${flagship} --essay essay.txt` },
@@ -98,6 +104,6 @@ Seconds by the clock, for version ${version} (commit ${commit}), [installed](ins
 | --- | ---: | ---: |
 ${jobs.map(row).join("\n")}
 
-The inputs are made up: by-laws of 20 pages, eight bodies that all appoint one another, a ring of 44, lists of 10,000 members and of 5,000 seats, an essay of 1,500 words, and a million ballots. [The site, clusters and the limits](development/performance.md) have their own page. This one is written by:
+The inputs are made up: by-laws of 20 pages and a proposal that changes one line, eight bodies that all appoint one another, a ring of 44, lists of 10,000 members and of 5,000 seats, an essay of 1,500 words, and a million ballots. [The site, clusters and the limits](development/performance.md) have their own page. This one is written by:
 
     node bench/speed.mjs out/from-release/apparat out/from-clone/apparat >docs/speed.md`);

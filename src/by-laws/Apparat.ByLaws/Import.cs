@@ -19,11 +19,11 @@ internal static class Import
         IDocumentPrograms? programs = null,
         IProgress<double>? progress = null,
         CancellationToken cancel = default
-    ) => ReadRules(ReadEnglish(files, programs, progress, cancel), cancel);
+    ) => ReadRules(ReadEnglishSentences(files, programs, progress, cancel), cancel);
 
     /// <summary>Reads only the sentences, for <see cref="ReadRules"/>.</summary>
     /// <exception cref="DocumentException">A file cannot be read, or is not in English.</exception>
-    internal static ImportedDocument ReadEnglish(
+    internal static ImportedDocument ReadEnglishSentences(
         IReadOnlyList<DocumentSource> files,
         IDocumentPrograms? programs,
         IProgress<double>? progress,

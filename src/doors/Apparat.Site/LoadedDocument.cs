@@ -18,7 +18,11 @@ internal sealed class LoadedDocument(ImportedDocument document)
     public DocumentCallReply Answer(DocumentCall call, CancellationToken cancel)
     {
         if (call is FirstClausesCall)
-            return new() { FirstClauses = NeedsBuiltInReader(call) ? FirstClauses.Of(document, cancel) : FirstClauses.None };
+            return new()
+            {
+                FirstClauses =
+                    NeedsBuiltInReader(call) && !SketchView.IsOne(document) ? FirstClauses.Of(document, cancel) : FirstClauses.None,
+            };
         var byLaws = Open(call, cancel);
         if (call is AskCall asked)
             return new()

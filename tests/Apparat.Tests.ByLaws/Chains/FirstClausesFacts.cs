@@ -25,12 +25,12 @@ public sealed class FirstClausesFacts : AtTheConsole
         );
 
         Assert.Equal(["The Chair appoints the directors.", "The Board shall elect a Chair."], first.Clauses.Select(one => one.Quote));
-        Assert.DoesNotContain("circle", string.Concat(first.Rows(80)), StringComparison.Ordinal);
+        Assert.DoesNotContain("circle", string.Concat(first.Rows(80, 24)), StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_text_in_which_nobody_is_chosen_shows_nothing() =>
-        Assert.Empty(FirstClauses.Of(Sentences("Boats are washed after each outing. The shed is locked at night."), default).Rows(80));
+        Assert.Empty(FirstClauses.Of(Sentences("Boats are washed after each outing. The shed is locked at night."), default).Rows(80, 24));
 
     [Fact]
     public void The_full_reading_does_not_read_the_links_again()
@@ -46,10 +46,11 @@ public sealed class FirstClausesFacts : AtTheConsole
     {
         var first = new FirstClauses("Who?", [new("C1", "clause 1", string.Join(' ', Enumerable.Repeat("elect", 200)))]);
 
-        var rows = first.Rows(40);
+        var rows = first.Rows(40, 24);
 
         Assert.Equal(6, rows.Count);
         Assert.EndsWith("elect …”", rows[^1], StringComparison.Ordinal);
+        Assert.Empty(first.Rows(40, 5));
         Assert.All(rows, row => Assert.InRange(row.Length, 1, 40));
     }
 
@@ -64,6 +65,7 @@ public sealed class FirstClausesFacts : AtTheConsole
             Output = screen,
             Error = screen,
             StoreFolder = Path("store"),
+            OutputIsScreen = true,
             ErrorIsScreen = true,
             AllowsColour = true,
         };
@@ -82,5 +84,5 @@ public sealed class FirstClausesFacts : AtTheConsole
     }
 
     private static ImportedDocument Sentences(string text) =>
-        Import.ReadEnglish([new("rules.md", Encoding.UTF8.GetBytes(text))], null, null, CancellationToken.None);
+        Import.ReadEnglishSentences([new("rules.md", Encoding.UTF8.GetBytes(text))], null, null, CancellationToken.None);
 }

@@ -1,5 +1,7 @@
 // Each call of the page is made in WebAssembly, and gets the reply of the program. So other visits may use the quicker program.
+// It prints the seconds of each. DOCUMENT names by-laws in Markdown or plain text to use beside the made-up ones.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import type { Reply } from "../../../src/doors/Apparat.Browser/page/engine/calls.ts";
 import { onWebHost, projectFile, replyOf, rowingClub, underSharedProgram, visit, type visitorOf } from "./visitor.mjs";
@@ -20,6 +22,12 @@ const guild = `# Bylaws of the Kiln Guild
 3. The directors shall be elected by the Board. Each director shall serve for a term of three years.
 4. These Bylaws may be amended by a majority of the Board.
 `;
+const edits = [
+  { action: "Set", item: 0, vote: 0, fields: { day: "2027-04-20", members: "60", present: "30" } },
+  { action: "Add", item: 0, vote: 0, text: "Amend rule 2" },
+  { action: "Set", item: 1, vote: 0, text: "carried 20-10" },
+  { action: "RecordAll", item: 0, vote: 0 },
+];
 const board = {
   name: "board.csv",
   bytes: base64("Name,Appointed by,Term ends\nAda,Imrie,2044-06-30\nBo,Holt,2041-06-30\nCy,Holt,2042-06-30\nDi,Members,2043-06-30"),
@@ -35,21 +43,27 @@ async function open(ask: Ask, name: string, text: string): Promise<Ask> {
   return (call, details) => ask(call, { document: { id: document.id, name }, choices, today, ...details });
 }
 
+async function askOnAnyDocument(ask: Ask, name: string, text: string) {
+  const document = await open(ask, name, text);
+  await document("firstClauses", {});
+  await document("check", {});
+  await document("ask", { question: "An amendment got 9 for, 5 against and 4 abstentions. Did it pass?" });
+  await document("ask", { form: { kind: "Steps", forum: "Members", numbers: [], matter: "amend", meeting: "2027-03-15" } });
+  await document("answers", { change: { rule: { id: "quorum", words: "8" } } });
+  await document("meeting", { edits, paper: "Minutes" });
+  const proposed = sent(`proposed ${name}`, text.replace("majority", "two-thirds majority"));
+  await ask("changes", { current: sent(name, text), currentChoices: choices, document: proposed, choices, today });
+}
+
 async function askOnByLaws(ask: Ask) {
+  await askOnAnyDocument(ask, "club.md", rowingClub);
+  if (process.env.DOCUMENT) await askOnAnyDocument(ask, "own.md", readFileSync(process.env.DOCUMENT, "utf8"));
+
   const club = await open(ask, "club.md", rowingClub);
-  await club("firstClauses", {});
-  await club("check", {});
-  await club("ask", { question: "An amendment got 9 for, 5 against and 4 abstentions. Did it pass?" });
-  await club("ask", { form: { kind: "Steps", forum: "Members", numbers: [], matter: "amend", meeting: "2027-03-15" } });
-  await club("answers", { change: { rule: { id: "quorum", words: "8" } } });
-  await club("download", { kind: "Request" });
-  const edits = [
-    { action: "Set", item: 0, vote: 0, fields: { day: "2027-04-20", members: "60", present: "30" } },
-    { action: "Add", item: 0, vote: 0, text: "Amend rule 2" },
-    { action: "Set", item: 1, vote: 0, text: "carried 20-10" },
-    { action: "RecordAll", item: 0, vote: 0 },
-  ];
-  await club("meeting", { edits, paper: "Minutes" });
+  const { download } = await club("download", { kind: "Request" });
+  const rows = ["BODY members = Members [4.2]", "BODY board = Committee [4.2]", "seats: 7 [4.1]", "filled: 7 by members [4.2]", "END"];
+  const read = await club("answers", { change: { reply: [/RULEBOOK \w+/.exec(download!)![0], ...rows].join("\n") } });
+  await club("check", { choices: { ...choices, answers: read.answers!.file } });
 
   const answers = projectFile("scenarios/by-laws/rowing-club.answers.yaml").toString();
   const confirmed = { choices: { ...choices, answers } };
@@ -71,6 +85,9 @@ async function askOnLists(ask: Ask) {
   const guildOf = await open(ask, "guild.md", guild);
   await guildOf("seatsWithRules", { list: board });
   await ask("attendance", { name: "door.csv", bytes: base64("Name,Present\nAda,yes\nBo,no\nCy,yes"), answers: [] });
+}
+
+async function askOnWorkbook(ask: Ask) {
   const blank = { since: "", sheet: "", dates: "", majority: "", castingVote: "", holder: "", presume: "", columns: {} };
   const options = { ...blank, sides: { 0: "against", 1: "for" }, appointers: { Dee: "Mayor" }, by: ["Mayor"] };
   await ask("recount", { files: { "council.xlsx": base64(workbook) }, options });
@@ -111,17 +128,26 @@ function catchEngine() {
   };
 }
 
+async function timed(answer: Promise<string | undefined>) {
+  const start = performance.now();
+  const reply: Reply = JSON.parse((await answer)!);
+  return { reply, seconds: ((performance.now() - start) / 1000).toFixed(1) };
+}
+
 const program = await underSharedProgram();
 const made = new Set<string>();
 await visit(await onWebHost(), async (page: Page, { drop, findings, settled }: ReturnType<typeof visitorOf>) => {
   async function ask(call: string, details: object) {
     const request = JSON.stringify({ call, ...details });
-    const replies = await Promise.all([page.evaluate<string>(`replyOfEngine(${JSON.stringify(request)})`), replyOf(program, request)]);
-    const [inBrowser, ofProgram] = replies.map((reply): Reply => JSON.parse(reply!));
-    assert.deepEqual([call, inBrowser!.problem, inBrowser!.needsBytes], [call, undefined, undefined]);
-    assert.deepEqual(inBrowser, ofProgram);
+    const [inBrowser, ofProgram] = await Promise.all([
+      timed(page.evaluate<string>(`replyOfEngine(${JSON.stringify(request)})`)),
+      timed(replyOf(program, request)),
+    ]);
+    console.log(`${call}: ${inBrowser.seconds} s in WebAssembly, ${ofProgram.seconds} s in the program`);
+    assert.deepEqual([call, inBrowser.reply.problem, inBrowser.reply.needsBytes], [call, undefined, undefined]);
+    assert.deepEqual(inBrowser.reply, ofProgram.reply);
     made.add(call);
-    return inBrowser!;
+    return inBrowser.reply;
   }
 
   // The core alone must do for by-laws: a library that is missing fails the call.
@@ -130,13 +156,19 @@ await visit(await onWebHost(), async (page: Page, { drop, findings, settled }: R
   await findings();
   await askOnByLaws(ask);
 
-  // A workbook of votes has the page load the further parts.
+  // A list has the page load the part for history, and a workbook that for other formats too.
+  await drop(board.name, Buffer.from(board.bytes, "base64"));
+  await page.waitForURL(/page=seats/);
+  await page.getByText("Holt").first().waitFor({ state: "attached" });
+  await settled();
+  await askOnLists(ask);
+  await askOnHistory(ask);
+
   await drop("council.xlsx", workbook);
   await page.waitForURL(/page=votes/);
   await page.getByRole("button", { name: "Count again" }).waitFor({ state: "attached" });
   await settled();
-  await askOnLists(ask);
-  await askOnHistory(ask);
+  await askOnWorkbook(ask);
 });
 
 // The build answers some calls once, outside a browser.

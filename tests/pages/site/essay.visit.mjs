@@ -1,7 +1,7 @@
 // A pupil pastes an essay, drops another, prints the result, and brings in a language model's reply.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { onWebHostWithQuickEngine, projectFile, stopwatch, underSharedProgram, visit } from "./visitor.mjs";
+import { onWebHostWithQuickEngine, projectFile, underSharedProgram, visit } from "./visitor.mjs";
 
 const essay = projectFile("tests/Cases/essay.txt").toString();
 const sentences = projectFile("tests/Cases/essay-sentences.tsv")
@@ -10,7 +10,6 @@ const sentences = projectFile("tests/Cases/essay-sentences.tsv")
 const long = [...sentences, ...sentences, ...sentences].join("\n\n").split(" ").slice(0, 1500).join(" ");
 
 await visit(await onWebHostWithQuickEngine(), async (page, { press, drop, settled, inspect, printedPages }) => {
-  const timed = await stopwatch(page);
   const summary = (text) => page.locator(".essay-summary", { hasText: text }).waitFor();
   const editor = page.locator(".essay-input textarea");
   await page.evaluate(() => (location.hash = "page=explain&part=essay"));
@@ -23,10 +22,8 @@ await visit(await onWebHostWithQuickEngine(), async (page, { press, drop, settle
       .first()
       .waitFor();
   }
-  await timed("from a fresh page to the marks of 1,500 words", async () => {
-    await page.reload();
-    await check(long);
-  });
+  await page.reload();
+  await check(long);
   await settled();
   await page.reload();
   assert.equal(await editor.inputValue(), long);
@@ -37,7 +34,7 @@ await visit(await onWebHostWithQuickEngine(), async (page, { press, drop, settle
   await editor.fill(essay);
   assert.equal(await page.locator(".essay-marks").count(), 0);
   await check("Was it luck?");
-  await timed("1,500 words once the record is read", () => check(long));
+  await check(long);
 
   page.once("dialog", (replace) => replace.accept());
   await drop("essay.html", `<p>${essay.replaceAll("\n\n", "</p><p>")}</p><p>His cunning helped Stalin to power: &lt;img src=x&gt;</p>`);

@@ -11,8 +11,8 @@ await visit(await underSharedProgram(), async (page: Page, { drop, findings, ins
     await route.fallback();
   });
 
-  await drop("club.md", rowingClub.replace("elect the Committee", "elect the Committee (<img src=x> aside)"));
-  assert.match((await first.textContent())!, /^Who chooses the governing body\? These clauses may say\..*elect the Committee/);
+  await drop("club.md", rowingClub.replace("elect the Committee", "elect the Committee (\\<img src=x\\> aside)"));
+  assert.match((await first.textContent())!, /^Who chooses the governing body\? These clauses may say\..*Committee \(<img src=x> aside/);
   assert.equal(await first.locator("img").count(), 0);
   await inspect("first-clauses");
 

@@ -18,7 +18,7 @@ internal sealed record FirstClauses(string Heading, ImmutableArray<Excerpt> Clau
     public static FirstClauses Of(ImportedDocument document, CancellationToken cancel)
     {
         var (text, passages) = (document.Links.Read(null, cancel), new PassageIndex(document));
-        var names = new RoleNames(text.Board.Shown, text.Members.Shown, "Chair");
+        var names = text.OwnRoles;
         var linked = new Chain(new(new LinkRows(text, new(text, names, index => passages[index].Excerpt)).Write(), []));
         var scores = ClauseScores.Of(text, new(document.Sources, text, new([], names)));
         var scored = scores
@@ -31,10 +31,16 @@ internal sealed record FirstClauses(string Heading, ImmutableArray<Excerpt> Clau
         return shown.IsEmpty ? None : new("Who chooses the governing body? These clauses may say.", shown.Excerpts());
     }
 
-    /// <summary>For a terminal. A long clause is cut short, so that all fit on its screen.</summary>
-    public List<string> Rows(int width) => Clauses.IsEmpty ? [] : [Heading, .. Clauses.SelectMany(clause => RowsOf(clause, width))];
+    /// <summary>As many as fit on a screen. A long one is cut short.</summary>
+    public List<string> Rows(int width, int height)
+    {
+        List<string> rows = [Heading];
+        foreach (var own in Clauses.Select(clause => RowsOf(clause, width)).TakeWhile(own => rows.Count + own.Count <= height))
+            rows.AddRange(own);
+        return rows is [_] ? [] : rows;
+    }
 
-    private static IEnumerable<string> RowsOf(Excerpt clause, int width)
+    private static List<string> RowsOf(Excerpt clause, int width)
     {
         var rows = Writing.Lines(clause.WithCitation, width - Cut.Length, "  ", "    ").Take(MostRows + 1).ToList();
         return rows.Count <= MostRows ? rows : [.. rows[..(MostRows - 1)], rows[MostRows - 1] + Cut];

@@ -14,7 +14,7 @@ internal sealed class UnreadClauses
 
     public UnreadClauses(ResolvedText text, List<FoundClause> found)
     {
-        var book = LinkRows.Alone(text, new(text.Board.Shown, text.Members.Shown, "Chair"));
+        var book = LinkRows.Alone(text, text.OwnRoles);
         var cited = book
             .Rows.Where(row => row is not (BodyRow or OutsideRow or ElectorateRow or SizeRow))
             .SelectMany(row => row.Sources, (_, source) => int.Parse(source.Id, CultureInfo.InvariantCulture))

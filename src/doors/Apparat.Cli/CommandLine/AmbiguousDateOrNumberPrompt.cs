@@ -33,7 +33,13 @@ internal static class AmbiguousDateOrNumberPrompt
     public static ReadingChoices Of(Terminal terminal, string[] given, bool tells) =>
         new(
             given,
-            terminal.CanAsk ? open => Ask(open, terminal.Input, terminal.Error) : null,
+            terminal.CanAsk
+                ? open =>
+                {
+                    terminal.WipePassing();
+                    return Ask(open, terminal.Input, terminal.Error);
+                }
+                : null,
             tells ? told => terminal.Say($"apparat: {told}") : null
         );
 

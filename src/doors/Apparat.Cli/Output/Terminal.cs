@@ -54,6 +54,9 @@ internal sealed class Terminal
     /// <summary>Columns of the screen; without end off one, where lines are never broken.</summary>
     public int Columns { get; init; } = int.MaxValue;
 
+    /// <summary>Rows of the screen; without end off one.</summary>
+    public int Rows { get; init; } = int.MaxValue;
+
     /// <summary>Saves the command's files, and asks here before it replaces one.</summary>
     public SafeFileSaver Files => field ??= new(this);
 
@@ -83,6 +86,7 @@ internal sealed class Terminal
             AllowsColour =
                 Environment.GetEnvironmentVariable("NO_COLOR") is null or "" && Environment.GetEnvironmentVariable("TERM") != "dumb",
             IsInCi = Environment.GetEnvironmentVariable("CI") == "true",
+            Rows = !Console.IsOutputRedirected && Console.WindowHeight is > 0 and var rows ? rows : int.MaxValue,
             Columns = !Console.IsOutputRedirected && Console.WindowWidth is > 0 and var columns ? columns : int.MaxValue,
         };
     }
@@ -95,6 +99,7 @@ internal sealed class Terminal
     {
         if (!CanAsk)
             throw new OpenQuestionException($"{question} {settled}");
+        WipePassing();
         Error.Write($"{Clean(question)} [y/N] ");
         if (Input.ReadLine()?.Trim().ToUpperInvariant() is not ("Y" or "YES"))
             throw new OpenQuestionException("Nothing was changed.");
@@ -117,7 +122,7 @@ internal sealed class Terminal
         Error.Write((ErrorIsScreen ? Broken(Clean(text)) : Clean(text)) + "\n");
     }
 
-    /// <summary>Shows some rows until they are wiped, as the next message does. Only for a terminal that <see cref="Moves"/>.</summary>
+    /// <summary>Shows some rows until they are wiped, as the next message does. They must fit on a screen that <see cref="Moves"/>.</summary>
     public void SayInPassing(IReadOnlyList<string> rows)
     {
         // With wrapping switched off, each takes one row of the screen, however wide its letters are.

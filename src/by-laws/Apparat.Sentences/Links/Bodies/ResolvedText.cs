@@ -96,6 +96,9 @@ internal sealed class ResolvedText
         && body.IsChosen
         && !Choices.Exists(choice => choice.By.IsElectorate);
 
+    /// <summary>Who is who by these sentences alone.</summary>
+    public RoleNames OwnRoles => new(Board.Shown, Members.Shown, "Chair");
+
     public bool Has(Sign sign) => Sentences.Exists(sentence => sentence.Has(sign));
 
     /// <summary>One thought may run over two sentences of a section.</summary>

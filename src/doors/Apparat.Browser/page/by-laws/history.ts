@@ -68,7 +68,7 @@ export async function reviewOf(version: Version, watch: Watch): Promise<Review> 
   return kept?.day === today() ? kept : { view: await ask("check", version, {}, watch), day: today() };
 }
 
-/** The same for a document that the visitor has not seen yet. Its first clauses are shown while the rest is read. */
+/** The same, but without a kept review the document's first clauses are shown while the rest is read. */
 export async function firstReviewOf(version: Version, watch: Watch): Promise<Review> {
   if (keptReview(version)) return reviewOf(version, watch);
   const found = await ask("firstClauses", version, {}, watch);

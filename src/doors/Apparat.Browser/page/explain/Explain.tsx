@@ -6,7 +6,6 @@ import { Footer } from "../shell/Site";
 import { ToYourBoard } from "../shell/ToYourBoard";
 import { AskTheRecord } from "./AskTheRecord";
 import { isChosen } from "./choice";
-import { explain } from "./door";
 import { Essay } from "./Essay";
 import { explanation as view } from "./explanation";
 import { LiveWatch } from "./LiveWatch";
@@ -31,7 +30,7 @@ function Lesson() {
     <>
       <nav aria-label="For the lesson">
         <a href={linkTo({ page: "hall" })}>Open the game that the groups play</a>{" "}
-        <a href={linkTo({ page: explain.id, part: "key" })}>For the teacher: times and answers</a>
+        <a href={linkTo({ page: "explain", part: "key" })}>For the teacher: times and answers</a>
       </nav>
       <Markup html={view.worksheet} />
     </>
@@ -82,7 +81,7 @@ export function Page() {
       {open ? (
         <main class="explain">
           <nav aria-label="This page">
-            <a href={linkTo({ page: explain.id })}>Back to the answer</a>
+            <a href={linkTo({ page: "explain" })}>Back to the answer</a>
             <button onClick={() => print()}>Print</button>
           </nav>
           <h1>{view.question}</h1>

@@ -110,10 +110,12 @@ internal sealed class DocumentLoader(Terminal terminal)
     {
         var sentences = Watched(
             sources,
-            (_, progress, stop) => Import.ReadEnglish(sources, new ExternalConverters(), progress, stop),
+            (_, progress, stop) => Import.ReadEnglishSentences(sources, new ExternalConverters(), progress, stop),
             cancel
         );
-        terminal.SayInPassing(Watched(sources, (_, _, stop) => FirstClauses.Of(sentences, stop), cancel).Rows(terminal.Fit(Width)));
+        var first = Watched(sources, (_, _, stop) => FirstClauses.Of(sentences, stop), cancel);
+        // The last row is the cursor's.
+        terminal.SayInPassing(first.Rows(terminal.Fit(Width), terminal.Rows - 1));
         return Watched(sources, (_, _, stop) => Import.ReadRules(sentences, stop), cancel);
     }
 

@@ -182,7 +182,7 @@ internal sealed class LintCommand(Terminal terminal)
             Changed = changed,
             HasModel = _model.Options.Model(parse) is not null,
             ReadByModel = byLaws => _model.Read(byLaws, parse, cancel),
-            ShowsFirstClauses = terminal.Moves && targets is [{ IsFound: false }],
+            ShowsFirstClauses = terminal is { Moves: true, OutputIsScreen: true } && targets is [{ IsFound: false }],
             WantsMotions = IsGiven(parse, _motions) || outputs.Exists(output => output.Kind == "json"),
         };
         if (WantsPapers(parse))
