@@ -39,6 +39,7 @@ public sealed class EnoughRunsFacts : AtTheConsole
     }
 
     [Fact]
+    [Trait("Speed", "Slow")]
     public async Task Each_share_of_decided_is_within_five_points_and_a_settled_one_has_the_fewest_runs()
     {
         string[] command = ["decided", Board, "--step", "60", "--turns", "1", "--json"];
