@@ -14,7 +14,7 @@ internal static class TextFindings
     public static string Render(LintedCharter charter)
     {
         if (charter.Review is { } review)
-            return ReviewText.Render(review);
+            return ReviewText.Usual.Render(review);
         var text = new StringBuilder();
         foreach (var alert in charter.Alerts)
             Wrap(text, alert.Message, "! ", "  ");

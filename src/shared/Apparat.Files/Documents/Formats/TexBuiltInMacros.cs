@@ -15,7 +15,7 @@ internal static class TexBuiltInMacros
         \@ignore1{\documentclass\usepackage\author\date\thanks\vspace\pagestyle\thispagestyle\pagenumbering
           \href\hyperlink\hypertarget\hypersetup\geometry\index\cite\pageref\cline\phantom\parbox\fancyhead\fancyfoot\fancyhf
           \lhead\chead\rhead\lfoot\cfoot\rfoot\minipage\multicols\spacing\todo\comment\pdfcomment\linespread}
-        \@ignore2{\setlength\addtolength\rule\fontsize\multicolumn\multirow\markboth\addtocontents\adjustwidth\labelformat}
+        \@ignore2{\setlength\addtolength\rule\fontsize\multicolumn\multirow\markboth\addtocontents\adjustwidth}
         \@ignore3{\addcontentsline}
         \let\hyperref\@option \let\footnotemark\@option \let\pagebreak\@option \let\table\@option \let\figure\@option
         \newcommand\includegraphics[2][]{\@picture}

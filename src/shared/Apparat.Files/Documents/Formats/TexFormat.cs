@@ -14,13 +14,14 @@ internal sealed class TexFormat
     private readonly TexConditionals conditions;
     private readonly TexListNumbering lists;
     private readonly TexLineWriter writer;
-    private readonly Dictionary<string, string> references;
+    private readonly Dictionary<string, Reference> references;
     private readonly List<string> unknown = [];
-    private string lastNumber = "";
+    private readonly Dictionary<string, List<string>> referenceFormats = [];
+    private Reference last = new("");
     private int? documentLine;
     private bool hasEnded;
 
-    private TexFormat(string text, ExtractedLineCollector into, Dictionary<string, string> references)
+    private TexFormat(string text, ExtractedLineCollector into, Dictionary<string, Reference> references)
     {
         (this.into, this.references, input) = (into, references, new(text, into));
         (macros, writer) = (new(input, () => conditions!.Doubt, TellOfDoubt), new(input, into));
@@ -31,7 +32,7 @@ internal sealed class TexFormat
 
     public static void Read(string text, ExtractedLineCollector into)
     {
-        var numbers = new Dictionary<string, string>();
+        var numbers = new Dictionary<string, Reference>();
         // As in LaTeX, a first pass finds the numbers that references point to.
         if (text.Contains(@"\label"))
             new TexFormat(text, new(into.FileName, into.Cancel) { Programs = null, Report = into.Report }, numbers).Read();
@@ -81,6 +82,9 @@ internal sealed class TexFormat
             case @"\@inchapter":
                 input.PutBack(input.Argument() is var prefix && macros["chapter"] > 0 ? prefix : []);
                 break;
+            case @"\labelformat":
+                referenceFormats[input.Name()] = input.Argument();
+                break;
             case @"\titleformat":
                 ReadTitleFormat();
                 break;
@@ -97,11 +101,15 @@ internal sealed class TexFormat
                 Step(input.Name());
                 break;
             case @"\label":
-                references[input.Name()] = lastNumber;
+                references[input.Name()] = last;
                 break;
             case @"\@ref":
                 input.Skip("*");
-                writer.Print(references.GetValueOrDefault(input.Name(), "??"));
+                var reference = references.GetValueOrDefault(input.Name(), new("??"));
+                if (reference.InWords is { } words)
+                    input.PutBack(words);
+                else
+                    writer.Print(reference.Number);
                 break;
             case @"\@note":
                 var note = Printed(input.Argument());
@@ -172,7 +180,14 @@ internal sealed class TexFormat
     private void Step(string counter)
     {
         macros.Step(counter);
-        lastNumber = Printed([@"\the" + counter]);
+        var number = Printed([@"\the" + counter]);
+        last = new(number, referenceFormats.GetValueOrDefault(counter)?.SelectMany(AsItIsNow).ToList());
+
+        // The counters are those at the label. Any other command of the format runs at the reference.
+        List<string> AsItIsNow(string token) =>
+            token is "#1" ? input.Tokens(number)
+            : token.StartsWith(@"\the", StringComparison.Ordinal) ? input.Tokens(Printed([token]))
+            : [token];
     }
 
     private void WriteHeading(string counter, int depth)
@@ -185,7 +200,7 @@ internal sealed class TexFormat
         var number =
             !isNumbered ? ""
             : macros.Has(@"\@label" + counter) ? Printed([@"\@label" + counter])
-            : lastNumber;
+            : last.Number;
         var title = Printed(input.Argument());
         if (!writer.IsPrinting)
             return;
@@ -226,6 +241,10 @@ internal sealed class TexFormat
         if (isTerm)
             writer.Lines.Write(label + "\t", writer.Look | TextAppearance.Bold);
         else if (label != ExtractedLine.Bullet)
-            lastNumber = label.TrimEnd('.');
+            last = new(label.TrimEnd('.'));
     }
+
+    /// <param name="Number">That of a section or an item.</param>
+    /// <param name="InWords">The same as <c>\labelformat</c> has it cited; null without that.</param>
+    private sealed record Reference(string Number, List<string>? InWords = null);
 }
