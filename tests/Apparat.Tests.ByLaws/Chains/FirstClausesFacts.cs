@@ -83,6 +83,18 @@ public sealed class FirstClausesFacts : AtTheConsole
         Assert.DoesNotContain("may say", plain.Out + plain.Error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_narrow_screen_breaks_the_lines_of_the_review_only_once()
+    {
+        ScreenWidth = 60;
+        var clause = $"The Chair appoints the directors {string.Join(' ', Enumerable.Repeat("every year", 20))}.";
+
+        var lines = (await Run("lint", Write("rules.md", Rowers.Text().Replace(Electing, clause)))).Out.Split('\n');
+
+        var quoted = Array.FindAll(lines, line => line.Contains("every", StringComparison.Ordinal));
+        Assert.All(quoted[..^1], line => Assert.InRange(line.Length, 50, 60));
+    }
+
     private static ImportedDocument Sentences(string text) =>
         Import.ReadEnglishSentences([new("rules.md", Encoding.UTF8.GetBytes(text))], null, null, CancellationToken.None);
 }

@@ -65,15 +65,15 @@ public sealed class RouteFacts
         Assert.DoesNotContain("control", healthy.Opening);
         Assert.Contains(
             "How control could change\nA majority of voters can change control at the next annual meeting",
-            ReviewText.Render(healthy)
+            ReviewText.Usual.Render(healthy)
         );
-        Assert.DoesNotContain("How control could change", ReviewText.InBrief(healthy));
-        Assert.DoesNotContain("two thirds", ReviewText.Render(healthy));
+        Assert.DoesNotContain("How control could change", ReviewText.Usual.InBrief(healthy));
+        Assert.DoesNotContain("two thirds", ReviewText.Usual.Render(healthy));
         Assert.StartsWith(
             "Who chooses the Mayor?\nThe Mayor alone can take control as seats fall vacant, with 7 of 9 seats.",
             captured.Opening
         );
-        Assert.DoesNotContain("no grave", ReviewText.InBrief(captured));
+        Assert.DoesNotContain("no grave", ReviewText.Usual.InBrief(captured));
     }
 
     [Fact]
@@ -146,7 +146,9 @@ public sealed class RouteFacts
     public void Seats_that_retire_in_turn_need_no_term(string rows, bool isReported) =>
         Assert.Equal(
             isReported,
-            ReviewText.Render(With($"{Members}|BODY board = Board|seats: 6|filled: 6 by members|{rows}").Review(Cancel)).Contains("TEN002")
+            ReviewText
+                .Usual.Render(With($"{Members}|BODY board = Board|seats: 6|filled: 6 by members|{rows}").Review(Cancel))
+                .Contains("TEN002")
         );
 
     [Fact]

@@ -96,7 +96,7 @@ public sealed class OneScreenFacts : AtTheConsole
 
         Assert.DoesNotContain(
             "........",
-            ReviewText.InBrief(TypedRules.Open(text, file: "rules.md").Review(TestContext.Current.CancellationToken))
+            ReviewText.Usual.InBrief(TypedRules.Open(text, file: "rules.md").Review(TestContext.Current.CancellationToken))
         );
     }
 
@@ -128,7 +128,7 @@ public sealed class OneScreenFacts : AtTheConsole
     public void The_sentences_of_a_likely_circle_stand_under_their_questions() =>
         Assert.Matches(
             @"Who may stand for election\?\n  Clause 3\.2: .*\n.*\nWho chooses the Nominating Committee\?\n  Clause 3\.1: ",
-            ReviewText.InBrief(TypedRules.Open(Ramblers, file: "rules.md").Review(TestContext.Current.CancellationToken))
+            ReviewText.Usual.InBrief(TypedRules.Open(Ramblers, file: "rules.md").Review(TestContext.Current.CancellationToken))
         );
 
     [Theory]

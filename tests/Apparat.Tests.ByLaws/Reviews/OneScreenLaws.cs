@@ -61,7 +61,7 @@ public sealed partial class OneScreenLaws
 
         AssertOneChooser(review);
         AssertNoInventedFigure(review, size, term);
-        var screen = ReviewText.InBrief(review, failOn: null);
+        var screen = ReviewText.Usual.InBrief(review, failOn: null);
         Assert.DoesNotMatch(@"--confirm|\[\d\]|\((certain|likely)\)|Check:", screen);
         Assert.InRange(review.AfterOpening.Count(), 0, 3);
         if (hasUnread && review.Chain!.Likely == ChainEnd.Members)
@@ -95,9 +95,10 @@ public sealed partial class OneScreenLaws
 
     private static void AssertNoInventedFigure(ByLawReview review, int? size, int? term)
     {
-        var shown = $"{ChainRing.Of(review.Chain!)?.Figure} {ReviewText.Years(review)} {ReviewText.InBrief(review)}".ReplaceLineEndings(
-            " "
-        );
+        var shown =
+            $"{ChainRing.Of(review.Chain!)?.Figure} {ReviewText.Usual.Years(review)} {ReviewText.Usual.InBrief(review)}".ReplaceLineEndings(
+                " "
+            );
 
         Assert.All(SizeOrTerm.Matches(shown), figure => Assert.Contains(figure.Value, new[] { $"{size}", $"{term}" }));
         if (size is null)

@@ -118,7 +118,7 @@ public sealed class ReviewFacts
         Assert.All(point.Steps, step => Assert.Null(step.Seats));
         Assert.Contains("“Outside the season”", Assert.Single(point.Caveats), StringComparison.Ordinal);
         Assert.Contains("&lt;b&gt;rower", ReviewPage.Render(review), StringComparison.Ordinal);
-        Assert.All([ReviewPage.Render(review), ReviewText.Render(review), ReviewJson.Of(review).ToJsonString()], report =>
+        Assert.All([ReviewPage.Render(review), ReviewText.Usual.Render(review), ReviewJson.Of(review).ToJsonString()], report =>
             Assert.Contains(ByLawReview.NoLegalAdvice, report, StringComparison.Ordinal)
         );
     }

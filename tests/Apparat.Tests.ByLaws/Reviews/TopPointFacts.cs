@@ -16,7 +16,7 @@ public sealed class TopPointFacts
         var linted = Linted(InventedByLaws.Draft(name));
         var review = linted.Review!;
         var (text, page) = (
-            string.Join(' ', ReviewText.InBrief(review, Severity.Note).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)),
+            string.Join(' ', ReviewText.Usual.InBrief(review, Severity.Note).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)),
             ReviewPage.Render(review)
         );
 
@@ -31,9 +31,9 @@ public sealed class TopPointFacts
         Assert.All(RulesOf(linted), rule => Assert.Contains(rule, text, StringComparison.Ordinal));
         Assert.DoesNotContain(review.Top, point => point.Rule == "GAP006");
         Assert.All(linted.Open.Where(f => f.Severity >= Severity.Warning), f =>
-            Assert.Contains(f.Rule.Id, ReviewText.InBrief(review), StringComparison.Ordinal)
+            Assert.Contains(f.Rule.Id, ReviewText.Usual.InBrief(review), StringComparison.Ordinal)
         );
-        Assert.DoesNotContain("GAP006", ReviewText.InBrief(review), StringComparison.Ordinal);
+        Assert.DoesNotContain("GAP006", ReviewText.Usual.InBrief(review), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -289,7 +289,7 @@ public sealed class ModelReadingFacts
             $"Sure! Here’s the “rulebook”:\r\n```text\r\n{dressed.ReplaceLineEndings("\r\n")}\r\n```\r\nAnything else?"
         );
 
-        Assert.Equal(ReviewText.InBrief(Read.Review()), ReviewText.InBrief(read.Review()));
+        Assert.Equal(ReviewText.Usual.InBrief(Read.Review()), ReviewText.Usual.InBrief(read.Review()));
     }
 
     [Theory]
@@ -336,7 +336,7 @@ public sealed class ModelReadingFacts
         var review = With(Lines.Replace("The Committee can expel", "<script>x</script>\e[2J\a They can expel")).Review();
 
         Assert.Contains("&lt;script&gt;", ReviewPage.Render(review));
-        Assert.DoesNotContain(ReviewText.Render(review), c => char.IsControl(c) && c != '\n');
+        Assert.DoesNotContain(ReviewText.Usual.Render(review), c => char.IsControl(c) && c != '\n');
     }
 
     [Theory]

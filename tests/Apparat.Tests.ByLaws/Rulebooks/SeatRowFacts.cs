@@ -102,7 +102,7 @@ public sealed class SeatRowFacts
     public void The_seats_are_drawn_with_those_that_are_left_over() =>
         Assert.Contains(
             "   The Members    ○○○ 3\n   The President  ●● 2\n   ?              ???? 4\n",
-            ReviewText.InBrief(Unread.Confirm("board_size=9@1").Confirm("seats=2 by the chair; 3 by the members@3").Review())
+            ReviewText.Usual.InBrief(Unread.Confirm("board_size=9@1").Confirm("seats=2 by the chair; 3 by the members@3").Review())
         );
 
     [Theory]

@@ -39,7 +39,7 @@ internal static class RulebookTool
                 ? "Nothing was saved, since the document has no file."
                 : $"Your rows now say \"{RulesSheet.ReadByModel}\". Only a person can confirm one, and theirs outrank yours.",
             ["left_out_with_quote"] = JsonArrays.Of(remarks, remark => remark),
-            ["review_with_quote"] = ReviewText.InBrief(review, failOn: null),
+            ["review_with_quote"] = ReviewText.Usual.InBrief(review, failOn: null),
         };
     }
 

@@ -47,7 +47,7 @@ internal sealed class ShownPoints(ReviewContext rules, IEnumerable<Point> points
     /// <summary>Of the stated points, those that an opening has told already, and the first few others. One always has room.</summary>
     public ImmutableArray<WeakPoint> Under(ChainAnswer? chain, ControlBrief? control, ImmutableArray<WeakPoint> stated)
     {
-        var room = MostWords - WordsIn(ReviewText.Opening(chain, control));
+        var room = MostWords - WordsIn(ReviewText.Usual.Opening(chain, control));
         var shown = stated.Where(point => point.IsInOpening).ToList();
         foreach (var (place, point) in stated.Where(point => !point.IsInOpening && FitsUnder(point, chain)).Take(Most).Index())
         {

@@ -118,7 +118,13 @@ internal sealed class LintCommand(Terminal terminal)
 
         var written = new OutputFiles(terminal, isComplete: true);
         foreach (var output in outputs.OrderByDescending(output => output.IsPrinted))
-            (output with { Tell = review => InWords(parse, review, charters) }).Write(terminal, linter, threshold, written, force);
+            (output with { Tell = review => InWords(parse, review, charters, output.IsPrinted) }).Write(
+                terminal,
+                linter,
+                threshold,
+                written,
+                force
+            );
         if (outputs.Exists(output => output is { IsPrinted: true, Kind: "text" }))
             terminal.SayAll(Hints(parse, charters));
         if (IsGiven(parse, _html) && charters is [var reported])
@@ -238,19 +244,20 @@ internal sealed class LintCommand(Terminal terminal)
             : throw new UsageException($"{option} one set of rules. Name one document or scenario, or add --together.");
     }
 
-    private string InWords(ParseResult parse, ByLawReview review, List<LintedCharter> charters)
+    private string InWords(ParseResult parse, ByLawReview review, List<LintedCharter> charters, bool isPrinted)
     {
+        var words = isPrinted ? new(terminal.Fit(TextFindings.Width)) : ReviewText.Usual;
         var isSketch = charters.Exists(one => one.IsSketch && ReferenceEquals(one.Review, review));
         // Only someone who sets up a check needs the codes of all that fails it.
         var failOn = IsGiven(parse, _failOn) ? Threshold(parse) : null;
         var text = (Years: parse.GetValue(_years), All: parse.GetValue(_all)) switch
         {
-            (Years: true, All: true) => $"{ReviewText.Years(review)}\n{ReviewText.Render(review)}",
-            (Years: true, All: false) => ReviewText.Years(review),
-            (Years: false, All: true) => ReviewText.Render(review),
-            _ => ReviewText.InBrief(isSketch ? SketchView.WithGapsLast(review) : review, failOn),
+            (Years: true, All: true) => $"{words.Years(review)}\n{words.Render(review)}",
+            (Years: true, All: false) => words.Years(review),
+            (Years: false, All: true) => words.Render(review),
+            _ => words.InBrief(isSketch ? SketchView.WithGapsLast(review) : review, failOn),
         };
-        return IsGiven(parse, _motions) ? text + ReviewText.Motions(review) : text;
+        return IsGiven(parse, _motions) ? text + words.Motions(review) : text;
     }
 
     private IEnumerable<string> Hints(ParseResult parse, List<LintedCharter> charters) =>
@@ -279,7 +286,7 @@ internal sealed class LintCommand(Terminal terminal)
         if (review.WithMotions is [])
         {
             terminal.Say(
-                $"No file of motions was saved, because Apparat has no motion to offer.{(review.Questions.IsEmpty ? "" : " A likely point gets one only when you have accepted it, on the site or with --confirm KEY=yes. Add --json to see the key of each point.")}"
+                $"No file of motions was saved, because Apparat has no motion to offer.{(review.Questions.IsEmpty ? "" : " Only some kinds of point get one. A likely point must be accepted first, on the site or with --confirm KEY=yes. Add --json to see the key of each point.")}"
             );
             return Task.CompletedTask;
         }

@@ -18,7 +18,7 @@ internal sealed record LintOutputTarget(string Kind, string File)
     }
 
     /// <summary>How a review is put into text.</summary>
-    public Func<ByLawReview, string> Tell { get; init; } = review => ReviewText.InBrief(review);
+    public Func<ByLawReview, string> Tell { get; init; } = review => ReviewText.Usual.InBrief(review);
 
     public void Write(Terminal terminal, LintTargetRunner linter, Severity? threshold, OutputFiles written, bool force)
     {
