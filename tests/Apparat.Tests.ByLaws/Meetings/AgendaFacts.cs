@@ -18,6 +18,27 @@ public sealed class AgendaFacts : AtTheConsole
     internal static string Case(string name) => File.ReadAllText($"{Golden.Root}/tests/Cases/meeting/{name}");
 
     [Fact]
+    public async Task Votes_that_nobody_gave_are_not_told_as_given()
+    {
+        var rules = Write("rowers.md", Rowers.Text("Motions are decided by a majority of the votes cast."));
+
+        var said = await Say(
+            "meeting",
+            rules,
+            "--on",
+            "2027-04-20",
+            "--present",
+            "30",
+            "--add",
+            "Buy a boat",
+            "--vote",
+            "1=carried, 2 against"
+        );
+
+        Assert.DoesNotContain("28 for", said, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Two_commands_lead_from_the_agenda_to_the_minutes()
     {
         (string Item, string Result)[] agenda =

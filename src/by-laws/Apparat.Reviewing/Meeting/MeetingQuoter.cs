@@ -41,10 +41,19 @@ internal sealed class MeetingQuoter(RuleIndex rules, ResolvedMeetingRules meetin
         [
             .. _quoter.Quote(month).Select(clause => new DatedClause("When must the meeting be held?", clause)),
             .. _quoter.Quote(delivery).Select(clause => new DatedClause("When does a notice count as given?", clause)),
+            .. OnAmendment(),
             .. due.SelectMany(sentence => _quoter.Quote([sentence]))
                 .Select(clause => new DatedClause(TopicQuestions.OtherDeadline, clause, CountsBack: true)),
         ];
     }
+
+    // The clause on amending may set a period that no deadline of the meeting has.
+    private IEnumerable<DatedClause> OnAmendment() =>
+        meeting.Find(RuleIds.Amend)?.DraftNotice is { IsGiven: false } notice && meeting.Find(notice.Id) is null
+            ? _quoter
+                .Quote(rules.Of(notice).Take(1))
+                .Select(clause => new DatedClause(TopicQuestions.Of(notice), clause, CountsBack: true, notice.Id))
+            : [];
 
     // "On the four Sundays before the meeting", or "by 1 March".
     private static bool IsUncountedDeadline(RuleSentence sentence)

@@ -54,10 +54,16 @@ internal sealed class NoticeSteps(DecisionCard card, MeetingForm form)
         var step = Step(deadline.Kind, deed, (deadline.Row, ""));
         if (deadline.Kind != StepKind.Notice || ByKind(card.Notices.Where(one => IsOvertaken(one.Row))) is not [_, ..] usual)
             return step;
-        var periods = usual.Select(one => $"{Longest(one.Row).InWords}{(one.Meeting is "" ? "" : " for")}{one.Meeting}");
+        // A given step must not state a guessed period, so that is only quoted.
+        var periods = usual
+            .Where(one => one.Row.IsGiven || !deadline.Row.IsGiven)
+            .Select(one => $"{Longest(one.Row).InWords}{(one.Meeting is "" ? "" : " for")}{one.Meeting}")
+            .ToList();
         return step with
         {
-            Text = $"{step.Text} Call the meeting by then too, though its usual notice is {string.Join(", or ", periods)}.",
+            Text = periods is []
+                ? step.Text
+                : $"{step.Text} Call the meeting by then too, though its usual notice is {string.Join(", or ", periods)}.",
             Clauses = [.. step.Clauses, .. usual.SelectMany(one => one.Row.Sources)],
             Periods = [.. step.Periods, .. usual.Select(one => Longest(one.Row).Least)],
         };

@@ -148,7 +148,7 @@ internal sealed class CountExceptionQuestioner(MeetingForm form)
                 count,
                 view,
                 $"That depends on a question. {Ask(view)}",
-                [.. count.Sums, $"If not: {count.Text.Split(". ")[0].TrimEnd('.')}."]
+                [.. count.Sums, $"If not, by the figures alone: {count.Text.Split(". ")[0].TrimEnd('.')}."]
             ) with
             {
                 Needed = count.Needed,

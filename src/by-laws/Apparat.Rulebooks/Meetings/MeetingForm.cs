@@ -47,6 +47,9 @@ public sealed record MeetingForm(
     ExceptionAnswer[]? Exceptions = null
 )
 {
+    /// <summary>Whether some votes were not given, and are taken to be as good for a declared result as they can be.</summary>
+    internal bool IsAtBest { get; init; }
+
     /// <summary>How long before the meeting the notice went out, where that is told in place of a day.</summary>
     internal NoticeLength? NoticeGiven { get; init; }
 

@@ -124,7 +124,7 @@ internal sealed class MarkedSums(MeetingRuleKind? part, MeetingForm form)
                 (_tally.Weights?.InPerson, "votes present"),
                 (Some(_tally.Weights?.ByProxy), "votes by proxy"),
             ],
-            MeetingRuleKind.Majority =>
+            MeetingRuleKind.Majority when !form.IsAtBest =>
             [
                 .. _tally.Candidates.Where(_ => !form.IsUnopposed).Select(one => ((decimal?)one.Votes, $"for {one.Name}")),
                 (_tally.Yes, "for"),

@@ -34,4 +34,5 @@ internal sealed record MarkedNumber(int Start, int End)
 /// <param name="Question">Its topic.</param>
 /// <param name="Clause">Its words.</param>
 /// <param name="CountsBack">Whether its periods may run back from the meeting.</param>
-internal sealed record DatedClause(string Question, NumberedClause Clause, bool CountsBack = false);
+/// <param name="Deadline">The id of the deadline that it may set, if that is known.</param>
+internal sealed record DatedClause(string Question, NumberedClause Clause, bool CountsBack = false, string? Deadline = null);

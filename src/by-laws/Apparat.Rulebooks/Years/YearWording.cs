@@ -190,7 +190,7 @@ internal sealed class YearWording(OfficeCount count, YearFigures figures, bool i
             count is { Stake: Stake.Election, AloneFrom: not null, IsForSuccessor: false }
             && count.Needed - (Sits ? 1 : 0) is > 0 and var allies
         )
-            yield return $"If others chose {Body} freely, {Holder} would have to win over {NumberWords.Of(allies)} {(allies == 1 ? "person" : "people")} every time.";
+            yield return $"If others chose {Body} freely, {Holder} would have to persuade {NumberWords.Of(allies)} {(allies == 1 ? "person" : "people")} every time.";
     }
 
     private bool CouldAddOwnVote =>

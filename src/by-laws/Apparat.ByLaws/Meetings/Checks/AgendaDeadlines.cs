@@ -16,15 +16,20 @@ internal static class AgendaDeadlines
         var needless = meeting.Items.IsEmpty
             ? []
             : Array.FindAll(OfBusiness, one => !meeting.Items.Exists(item => MayBe(item, one.Decision)));
-        return prepared with { Rules = rules with { Rows = rules.Rows.RemoveAll(IsNeedless) } };
+        return prepared with
+        {
+            Rules = rules with
+            {
+                Rows = rules.Rows.RemoveAll(row => row.Part == MeetingRuleKind.Deadline && IsNeedless(row.Id)),
+                OnOtherDays = rules.OnOtherDays.RemoveAll(clause => clause.Deadline is { } id && IsNeedless(id)),
+            },
+        };
 
         bool MayBe(AgendaItem item, string decision) =>
             DecisionOf(item, rules).StartsWith(decision, StringComparison.Ordinal)
             || (item is { Kind: ItemKind.Motion, Vote.Decision: null } && item.Subject.MayBe(decision));
 
-        bool IsNeedless(RuleRow row) =>
-            row.Part == MeetingRuleKind.Deadline
-            && Array.Exists(needless, one => row.Id.StartsWith(one.Deadline, StringComparison.Ordinal));
+        bool IsNeedless(string deadline) => Array.Exists(needless, one => deadline.StartsWith(one.Deadline, StringComparison.Ordinal));
     }
 
     /// <summary>

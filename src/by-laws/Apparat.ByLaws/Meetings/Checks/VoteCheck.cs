@@ -287,7 +287,7 @@ internal sealed class VoteCheck
                 $"{ItemVote.TooMany(Vote.People.Length, places)} Give the votes of each, in place of those for and against."
             );
         return !Vote.IsDeclared ? Vote.ToCountIn(room)
-            : AtBest() is { } best ? best.ToCountIn(room)
+            : AtBest() is { } best ? best.ToCountIn(room) with { IsAtBest = (best.For, best.Against) != (Vote.For, Vote.Against) }
             : room;
     }
 

@@ -12,7 +12,7 @@ internal sealed class AgendaOutput
     private readonly MeetingClerk _clerk;
     private readonly MeetingRecord _meeting;
     private readonly MeetingView _view;
-    private readonly DeadlineView[] _deadlines;
+    private readonly MeetingView _due;
     private readonly string? _problem;
 
     // For each vote of each item; null where nothing is to be decided.
@@ -24,7 +24,7 @@ internal sealed class AgendaOutput
         _topics = new(terminal);
         (_clerk, _meeting, _problem) = (clerk, meeting, meeting.Form.Tally.FindContradiction());
         var (rules, form) = (clerk.RulesOf(meeting), _problem is null ? meeting.Form : meeting.Form with { Tally = new() });
-        (_view, _deadlines) = (rules.WorkOut(form), AgendaDeadlines.Only(rules, meeting).WorkOut(form).Deadlines);
+        (_view, _due) = (rules.WorkOut(form), AgendaDeadlines.Only(rules, meeting).WorkOut(form));
         _checks =
         [
             .. meeting.Items.Select(item =>
@@ -155,10 +155,10 @@ internal sealed class AgendaOutput
     private static string? ObstacleOf(VoteCheck? check) => check is { Vote: { HasResult: true, Recorded: null } } ? check.Obstacle : null;
 
     private IEnumerable<string> Deadlines() =>
-        _deadlines
-            .Where(_ => _meeting.Day is not null)
+        _due
+            .Deadlines.Where(_ => _meeting.Day is not null)
             .SelectMany(one => one.Text.Length > 0 ? [$"  {one.Rule.Title}: {one.Text}{VoteCheck.MarkOf(one.Rule)}"] : Topic(one.Rule, 2))
-            .Concat(_view.OnOtherDays.Where(_ => _meeting.Day is not null).Select(topic => _topics.Of(topic, indent: 2).TrimEnd()))
+            .Concat(_due.OnOtherDays.Where(_ => _meeting.Day is not null).Select(topic => _topics.Of(topic, indent: 2).TrimEnd()))
             .Concat(_view.OnDays.Select(note => $"  {note}"));
 
     private IEnumerable<string> Topic(RuleView? rule, int indent) =>
@@ -223,7 +223,7 @@ internal sealed class AgendaOutput
 
     private List<RuleView> Unconfirmed()
     {
-        var ofNotice = _deadlines.Select(one => one.Rule);
+        var ofNotice = _due.Deadlines.Select(one => one.Rule);
         var ofVotes = Checks.SelectMany(check => check.Mark is { Kind: MarkKind.NotChecked } ? check.Unconfirmed : []);
         var inUse = _meeting is { Attendance.IsKnown: false, Day: not null } ? ofNotice : ofVotes;
         return [.. inUse.Where(rule => !rule.IsConfirmed).DistinctBy(rule => rule.Id)];
