@@ -167,9 +167,9 @@ chapters:
     real:
       moves:    [appoint Mikoyan to North Caucasus]
       says: >-
-        Stalin recommended Mikoyan for the post. In one year his staff assigned 10,351 people to jobs. The congress of 1923 enlarged the committee,
-        which kept Stalin.
-      invented: No such count was held. The other two men were not candidates, as far as we know.
+        Stalin recommended Mikoyan for the post. In one year his staff assigned 10,351 people to jobs, 4,738 of them as officials.
+        The congress of 1923 enlarged the committee, which kept Stalin.
+      invented: No such count was held. The other two men were not candidates, as far as we know. Leningrad was still called Petrograd.
     source: "Kotkin, Stalin, vol. 1; Wikipedia, Left Opposition; a life of Mikoyan on contour-polska.pl (in Polish); for the number, Pavlyuchenkov, The Order of Sword-Bearers (in Russian)"
 
   - when:    May 1924

@@ -38,7 +38,7 @@ public sealed class HallSittingFacts
         var count = Screen<CountScreen>(Stalin, "appoint Smirnov to North Caucasus; vote");
 
         Assert.Equal((HallSide.For, HallSide.Against), (SideOfSmirnov(plan), SideOfSmirnov(count)));
-        Assert.Equal(["Smirnov, to whom you gave North Caucasus, deserts you for an older friend, Trotsky."], count.News);
+        Assert.Equal(["Smirnov, to whom you gave North Caucasus, deserts you for Trotsky."], count.News);
         Assert.Null(count.Really);
 
         static HallSide SideOfSmirnov(HallScreen screen) => screen.Rooms[0].Seats.Single(seat => seat.Holder == "Smirnov").Side;
@@ -50,6 +50,14 @@ public sealed class HallSittingFacts
         Assert.EndsWith("You lost this fight in 1926-27.", Screen<PlanScreen>(Stalin, Hopeless).Hopeless, StringComparison.Ordinal);
         Assert.Equal("1926-27", Screen<PlanScreen>(Stalin, $"{Hopeless}; back").When);
         Assert.Null(Screen<PlanScreen>(Stalin, $"{Hopeless}; real position").Hopeless);
+    }
+
+    [Fact]
+    public void A_chapter_whose_real_moves_the_player_found_is_not_called_copied()
+    {
+        var own = "appoint Mikoyan to North Caucasus; vote; real; real; appoint Schmidt to Leningrad; vote; next; real position";
+
+        Assert.Equal([false, true, true, true], After(Stalin, own).Past.Select(turn => turn.IsCopied));
     }
 
     [Fact]

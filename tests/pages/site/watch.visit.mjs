@@ -145,7 +145,7 @@ await visit(host, async (page, { inspect, settled }) => {
   await recount(page, 0, first, everyMonth(first));
   await readCards(page, first, [25, 44, 68]);
   await checkLegible(page, congressesAndVotes(first));
-  assert.match(await page.locator(".scope-line").innerText(), /where the answer differs, the answer is right/);
+  assert.match(await page.locator(".scope-line").innerText(), /are simulated, and are not history/);
   await slider(page).fill("87");
   assert.match(await page.locator(".correction").innerText(), /^July 1929, unlike the run .*In reality, Rykov left the Politburo in 1930/);
   await slider(page).fill("43");

@@ -67,7 +67,9 @@ internal sealed class ByLawAmendments(Terminal terminal, ByLawDocument byLaws, s
         if (asJson)
             terminal.Write(ToJson(review));
         else
-            terminal.Prose(ReviewText.Motions(review).TrimStart('\n') is [_, ..] motions ? motions : "Apparat has no motion to offer.\n");
+            terminal.Prose(
+                ReviewText.Usual.Motions(review).TrimStart('\n') is [_, ..] motions ? motions : "Apparat has no motion to offer.\n"
+            );
         if (review.WithMotions is not [])
             terminal.Say($"To save the motions for Word: apparat lint {document} --motions");
         var lacksMotion =

@@ -8,7 +8,7 @@ namespace Apparat.Site;
 /// <param name="Basis">Where the runs start, and what winning means.</param>
 /// <param name="Scope">How far to trust the picture: that the answer overrules it, or that a scenario without a record is invented.</param>
 /// <param name="Picked">Why the pair's run was picked as close to the record; empty if it was not.</param>
-/// <param name="Lacks">All the real facts that this run lacks; empty if there are none.</param>
+/// <param name="Lacks">The facts that were checked, and that this run lacks; empty if there are none.</param>
 /// <param name="Corrections">For each month in which that run, unchanged, departs from the record: what really happened.</param>
 /// <param name="Pair">The first pair.</param>
 /// <param name="Fates">By version: how all its runs end for the holder.</param>

@@ -172,11 +172,17 @@ internal sealed record HallSitting(HallSolver Solver, HallPosition Position)
         return start with { Stage = HallStage.Count, Counted = new(new(start.Position, moves), IsCopied: true) };
     }
 
-    private HallSitting AtTheRealPosition() =>
-        At([.. PlayedChapter.AsItHappened(Game).Take(Position.Index).Select(real => new HallTurn(real, IsCopied: true))]) with
-        {
-            IsReset = Past.Any(turn => !turn.IsCopied),
-        };
+    // A player who found the real moves of a chapter has not copied them.
+    private HallSitting AtTheRealPosition()
+    {
+        ImmutableArray<HallTurn> past =
+        [
+            .. Past.Zip(PlayedChapter.AsItHappened(Game), (own, real) =>
+                new HallTurn(real, own.IsCopied || !own.Played.Moves.ToHashSet().SetEquals(real.Moves))
+            ),
+        ];
+        return At(past) with { IsReset = past.Count(turn => turn.IsCopied) > Past.Count(turn => turn.IsCopied) };
+    }
 
     private HallSitting At(ImmutableArray<HallTurn> past)
     {

@@ -67,7 +67,7 @@ internal static class HallWording
     {
         var deserters = seats.Where(seat => seat.Deserts).DistinctBy(seat => seat.Tenure.Holder).ToList();
         foreach (var seat in deserters.Where(seat => seat.Tenure.AppointedIn is not null))
-            yield return $"{seat.Tenure.Holder!.Name}, to whom you gave {seat.Post!.Name}, deserts you for an older friend, {seat.Leader!.Name}.";
+            yield return $"{seat.Tenure.Holder!.Name}, to whom you gave {seat.Post!.Name}, deserts you for {seat.Leader!.Name}.";
         foreach (var camp in deserters.Where(seat => seat.Tenure.AppointedIn is null).GroupBy(seat => seat.Leader!))
             yield return $"{Writing.List(camp.Select(seat => seat.Tenure.Holder!.Name))} {(camp.Skip(1).Any() ? "lean" : "leans")} to {camp.Key.Name}.";
     }

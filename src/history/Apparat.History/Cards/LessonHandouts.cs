@@ -45,7 +45,7 @@ internal sealed class LessonHandouts(Scenario scenario, ImmutableArray<string> o
             [
                 (
                     12,
-                    $"Read the question aloud. Groups of three hold {Holder}'s office in the game, on the site or with \"apparat play\". Anyone who would rather not take that seat counts the dots. They leave our verdict closed. Ask: how does an appointment become a vote, and what did the game make up?"
+                    $"Read the question aloud. Groups of three hold {Holder}'s office in the game, on the site or with \"apparat play\". Anyone who would rather not take that seat counts the dots. Ask them not to read our verdict yet: the site keeps it folded, but links to it, and a terminal prints it at the very end. Ask: how does an appointment become a vote, and what did the game make up?"
                 ),
                 .. EvidenceWork,
                 Judgement(6),

@@ -12,6 +12,12 @@ internal sealed record FollowedVote(TraceEntry Appointment, CongressCount? Congr
 
     public PersonId Appointer => Appointment.By;
 
+    /// <summary>The leader whom the voter follows at the vote; null if that is the appointer, or nobody else.</summary>
+    public PersonId? OtherLeader =>
+        Vote.Roll!.Lines.First(line => line.Voter == Voter).Leader is { IsNone: false } leader && leader != Appointer && leader != Voter
+            ? leader
+            : null;
+
     /// <summary>Whether the appointment was to lead a branch that has a name.</summary>
     public bool IsFromNamedBranch(Scenario scenario) =>
         scenario.Charter[Appointment.Organ].LeadsBranches

@@ -41,7 +41,12 @@ internal sealed class FollowedVoteWording
             if (found.Promotion is { } promotion)
                 steps.Add((promotion.Turn, Promotion(promotion, voter)));
             var vote = found.Vote;
-            steps.Add((vote.Turn, $"{voter} votes in {The(vote.Organ)} {_phrases.Asks(vote)}. That passes by {vote.Yes} to {vote.No}."));
+            var loyalty = found.OtherLeader is { } leader
+                ? $" In this run {voter} by then follows {_phrases.Name(leader)}, not {appointer}."
+                : "";
+            steps.Add(
+                (vote.Turn, $"{voter} votes in {The(vote.Organ)} {_phrases.Asks(vote)}. That passes by {vote.Yes} to {vote.No}.{loyalty}")
+            );
             return steps.ConvertAll(step => (Scenario.Calendar.FirstDayOf(step.When), Writing.Capital(step.Text)));
         }
     }

@@ -16,7 +16,7 @@ internal sealed record Departure(DateOnly Day, string Scene)
 internal sealed record RunPick(string Why, Departure[] Departures)
 {
     /// <summary>What holds for all that no departure names.</summary>
-    public const string Caution = "Sides, votes and dates are the run's own: where the answer differs, the answer is right.";
+    public const string Caution = "Sides, votes and dates are simulated, and are not history.";
 
     /// <summary>All the real facts that the run lacks; empty if there are none.</summary>
     public string Lacks => Departures.Length == 0 ? "" : $"It still departs from the record. {Departure.InWords(Departures)}";

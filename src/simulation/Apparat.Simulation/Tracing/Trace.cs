@@ -150,6 +150,9 @@ public readonly record struct RollLine(PersonId Voter, int Yes, int No)
 {
     /// <summary>The side that the voter's faction leader took in public, or a leader's own: 1 for, -1 against, 0 neither.</summary>
     public int Side { get; init; }
+
+    /// <summary>That leader.</summary>
+    internal PersonId Leader { get; init; } = PersonId.None;
 }
 
 /// <summary>How everybody voted in a division. Two rolls are equal if all their lines are.</summary>

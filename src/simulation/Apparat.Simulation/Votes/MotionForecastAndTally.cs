@@ -265,6 +265,7 @@ internal sealed class MotionForecastAndTally(
                 .Select(v => new RollLine(gathering.Voters[v], _saidYes[v], v == _silent ? 0 : gathering.Voters.Weights[v] - _saidYes[v])
                 {
                     Side = scene.Stand(scene.Patron(gathering.Voters[v])),
+                    Leader = scene.Patron(gathering.Voters[v]),
                 }),
         ])
         {

@@ -97,7 +97,7 @@ export function Watch({ view, player, change, from, left, right, tallies, origin
       {hasFirstStart && origin && <p class="origin">{origin}</p>}
       {corrections.length > 0 && (
         <details class="departures">
-          <summary>All the real facts that this run lacks</summary>
+          <summary>The real facts that we checked and this run lacks</summary>
           <p>{view.lacks}</p>
         </details>
       )}

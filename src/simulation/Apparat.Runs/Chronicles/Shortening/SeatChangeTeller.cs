@@ -60,7 +60,13 @@ internal sealed class SeatChangeTeller(
             // The clients whom one leader brings into the prize share a sentence.
             var beside = month.Take(at, other => IsClientInPrize(entries[other]) && entries[other].By == placed.By);
             if (beside.Count > 0 || organs.Count == 1)
-                return line.Saying(phrases.Enter(Called([placed, .. beside], patron), placed.Organ, patron));
+                return line.Saying(
+                    phrases.Enter(
+                        Called([.. beside.Prepend(placed).OrderByDescending(one => phrases.IsNamed(one.Person))], patron),
+                        placed.Organ,
+                        patron
+                    )
+                );
         }
         var who = focus.HasTiers ? Called([placed], PersonId.None)[0] ?? line.Person! : line.Person!;
         return WithVotesForTitle(line, phrases.Takes(who, organs, patron, isBack, branch), placed);
