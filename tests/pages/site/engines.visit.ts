@@ -8,6 +8,7 @@ import { onWebHost, projectFile, replyOf, rowingClub, underSharedProgram, visit,
 
 type Ask = (call: string, details: object) => Promise<Reply>;
 
+const clockOfCalendar = /(DTSTAMP|SEQUENCE):\w+/g;
 const today = "2027-01-10";
 const scenario = "history/bolshevik-party";
 const choices = { readings: {}, sizes: {}, motions: [] };
@@ -61,7 +62,7 @@ async function askOnByLaws(ask: Ask) {
 
   const club = await open(ask, "club.md", rowingClub);
   const { download } = await club("download", { kind: "Request" });
-  const rows = ["BODY members = Members [4.2]", "BODY board = Committee [4.2]", "seats: 7 [4.1]", "filled: 7 by members [4.2]", "END"];
+  const rows = ["BODY members = Members [13]", "BODY board = Committee [12]", "seats: 7 [12]", "filled: 7 by members [13]", "END"];
   const read = await club("answers", { change: { reply: [/RULEBOOK \w+/.exec(download!)![0], ...rows].join("\n") } });
   await club("check", { choices: { ...choices, answers: read.answers!.file } });
 
@@ -130,7 +131,7 @@ function catchEngine() {
 
 async function timed(answer: Promise<string | undefined>) {
   const start = performance.now();
-  const reply: Reply = JSON.parse((await answer)!);
+  const reply: Reply = JSON.parse((await answer)!.replaceAll(clockOfCalendar, ""));
   return { reply, seconds: ((performance.now() - start) / 1000).toFixed(1) };
 }
 
