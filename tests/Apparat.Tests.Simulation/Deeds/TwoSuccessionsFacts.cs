@@ -99,6 +99,10 @@ public sealed class TwoSuccessionsFacts : AtTheConsole
     }
 
     [Fact]
+    public async Task The_followed_vote_says_that_its_voter_has_left_the_appointer() =>
+        Assert.Matches(@"That passes by 59 to 4\.\s+Kaganovich\s+now\s+follows\s+Bukharin\.", await Say("tell", "stalin"));
+
+    [Fact]
     public void The_large_organisations_have_their_real_bosses_when_Lenin_dies()
     {
         var (provinces, bosses) = (Stalin.Charter.Organs.Single(body => body.LeadsBranches).Id, new List<string>());

@@ -34,7 +34,7 @@ public sealed class PickedRunFacts : AtTheConsole
         }
         Assert.Matches($"of {Figures.Count(list.Runs)} runs ha(s|ve) that many", told);
         Assert.Contains(RunPick.Caution, told, StringComparison.Ordinal);
-        Assert.Equal(saved.ClosestRun >= list.Runs, told.Contains("came from a longer search", StringComparison.Ordinal));
+        Assert.Equal(saved.ClosestRun >= list.Runs, told.Contains("from a longer search", StringComparison.Ordinal));
     }
 
     [Theory]

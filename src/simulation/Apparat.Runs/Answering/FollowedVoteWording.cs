@@ -41,9 +41,7 @@ internal sealed class FollowedVoteWording
             if (found.Promotion is { } promotion)
                 steps.Add((promotion.Turn, Promotion(promotion, voter)));
             var vote = found.Vote;
-            var loyalty = found.OtherLeader is { } leader
-                ? $" In this run {voter} by then follows {_phrases.Name(leader)}, not {appointer}."
-                : "";
+            var loyalty = found.OtherLeader is { } leader ? $" {Writing.Capital(voter)} now follows {_phrases.Name(leader)}." : "";
             steps.Add(
                 (vote.Turn, $"{voter} votes in {The(vote.Organ)} {_phrases.Asks(vote)}. That passes by {vote.Yes} to {vote.No}.{loyalty}")
             );

@@ -14,7 +14,7 @@ internal sealed record SceneSearch(int Runs, int Alike, int Scenes, int Has, Dep
         var has = Has == Scenes ? Invariant($"all {Scenes}") : Invariant($"{Has} of the {Scenes}");
         var alike = Alike == 0 ? "None" : $"{(2 * Alike < Runs ? "Only " : "")}{Figures.Count(Alike)}";
         var rarity = $"{alike} of {Figures.Count(Runs)} runs {(Alike > 1 ? "have" : "has")} that many.";
-        var origin = run < Runs ? "" : " This one is not among them: it came from a longer search.";
+        var origin = run < Runs ? "" : " This is another, from a longer search.";
         return $"because it has {has} main scenes that we looked for. {rarity}{origin}";
     }
 

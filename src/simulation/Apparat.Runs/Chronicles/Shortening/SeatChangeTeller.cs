@@ -60,13 +60,7 @@ internal sealed class SeatChangeTeller(
             // The clients whom one leader brings into the prize share a sentence.
             var beside = month.Take(at, other => IsClientInPrize(entries[other]) && entries[other].By == placed.By);
             if (beside.Count > 0 || organs.Count == 1)
-                return line.Saying(
-                    phrases.Enter(
-                        Called([.. beside.Prepend(placed).OrderByDescending(one => phrases.IsNamed(one.Person))], patron),
-                        placed.Organ,
-                        patron
-                    )
-                );
+                return line.Saying(phrases.Enter(Called([placed, .. beside], patron), placed.Organ, patron));
         }
         var who = focus.HasTiers ? Called([placed], PersonId.None)[0] ?? line.Person! : line.Person!;
         return WithVotesForTitle(line, phrases.Takes(who, organs, patron, isBack, branch), placed);
@@ -82,10 +76,10 @@ internal sealed class SeatChangeTeller(
     private bool IsClientInPrize(TraceEntry e) =>
         e.Kind == TraceKind.Placed && e.Organ == focus.Prize && !phrases.IsPost(e.Organ) && !focus.IsLeader(e.Person);
 
-    // Of several people without a name, the first is called by their career.
+    // Of several people without a name, the first is called by their career. Beside a name, that would read as the named person's.
     private List<string?> Called(List<TraceEntry> placed, PersonId patron)
     {
-        var first = placed.FindIndex(e => !IsNamed(e.Person, patron) && careers.Before(e) is not null);
+        var first = placed.Exists(e => IsNamed(e.Person, patron)) ? -1 : placed.FindIndex(e => careers.Before(e) is not null);
         return
         [
             .. placed.Select(
