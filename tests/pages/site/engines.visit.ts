@@ -166,8 +166,7 @@ await visit(await onWebHost(), async (page: Page, { drop, findings, settled }: R
   await askOnHistory(ask);
 
   await drop("council.xlsx", workbook);
-  await page.waitForURL(/page=votes/);
-  await page.getByRole("button", { name: "Count again" }).waitFor({ state: "attached" });
+  await page.getByText("council.xlsx has lists of people").waitFor();
   await settled();
   await askOnWorkbook(ask);
 });
