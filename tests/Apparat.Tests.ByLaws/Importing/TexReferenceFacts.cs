@@ -25,7 +25,10 @@ public sealed class TexReferenceFacts
         var document = Import.ReadSentences([new("rules.tex", Encoding.UTF8.GetBytes(Source))], null, null, CancellationToken.None);
 
         Assert.Equal(
-            ["The members meet each year under Article I, Section 1.", "The members elect the Board under Article I, Section 1 and Article I."],
+            [
+                "The members meet each year under Article I, Section 1.",
+                "The members elect the Board under Article I, Section 1 and Article I.",
+            ],
             document.Sentences.Select(sentence => sentence.Text)
         );
     }

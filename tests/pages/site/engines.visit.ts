@@ -167,7 +167,6 @@ await visit(await onWebHost(), async (page: Page, { drop, findings, settled }: R
 
   await drop("council.xlsx", workbook);
   await page.getByText("council.xlsx has lists of people").waitFor();
-  await settled();
   await askOnWorkbook(ask);
 });
 
